@@ -56,7 +56,7 @@ class SecondGenerationTroubleTest {
             house.runs("remove member 10.0.1." + house.leading());
             assertThat(house.outcome().text()).startsWith("needs a person: ");
             assertThat(house.kinds()).doesNotContain("StopMember", "RemoveMember");
-            assertThat(house.cluster.leastSlack()).isZero();
+            assertThat(house.cluster.leastTolerance()).isZero();
         }
     }
 

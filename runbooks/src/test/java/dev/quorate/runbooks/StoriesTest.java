@@ -24,7 +24,7 @@ class StoriesTest {
             assertThat(house.outcome().text()).startsWith("done: ").contains(story.end());
             assertThat(house.kinds()).isEqualTo(story.acts());
             if (!story.isDisaster()) {
-                assertThat(house.cluster.leastSlack()).isEqualTo(story.leastSlack());
+                assertThat(house.cluster.leastTolerance()).isEqualTo(story.leastTolerance());
             }
             assertThat(house.answer("bob", "health")).contains(story.end());
         }

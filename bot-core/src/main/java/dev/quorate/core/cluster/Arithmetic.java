@@ -40,7 +40,7 @@ public record Arithmetic(List<Seat> seats) {
 
     /// Healthy voters whose loss alone would lose quorum now; none where it is lost already.
     public List<Seat> cannotBeSpared() {
-        return quorum().slack() != 0
+        return quorum().failureTolerance() != 0
                 ? List.of()
                 : seats.stream().filter(Seat::voter).filter(Seat::healthy).toList();
     }
@@ -90,6 +90,6 @@ public record Arithmetic(List<Seat> seats) {
     }
 
     private static Quorum worse(Quorum one, Quorum other) {
-        return other.slack() < one.slack() ? other : one;
+        return other.failureTolerance() < one.failureTolerance() ? other : one;
     }
 }

@@ -15,18 +15,25 @@ public record Quorum(int voters, int healthy) {
     }
 
     /// Failures that can still happen now without losing quorum; negative when it is lost.
-    public int slack() {
+    public int failureTolerance() {
         return healthy - majority();
     }
 
-    public boolean holds() {
-        return slack() >= 0;
+    /// @deprecated Use [#failureTolerance()].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public int slack() {
+        return failureTolerance();
     }
 
-    /// In words, for a card: `3 voters, 2 healthy, quorum 2, slack 0`.
+    public boolean holds() {
+        return failureTolerance() >= 0;
+    }
+
+    /// In words, for a card: `3 voters, 2 healthy, quorum 2, can lose 0`.
     public String words() {
         return voters + (voters == 1 ? " voter, " : " voters, ") + healthy + " healthy, quorum " + majority()
-                + ", slack " + slack();
+                + (holds() ? ", can lose " + failureTolerance() : ", " + -failureTolerance() + " short");
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class Facts {
 
     /// `2 of 3 voters healthy, 2 needed, none may fail`.
     public static String quorum(Quorum quorum) {
-        var spare = quorum.slack();
+        var spare = quorum.failureTolerance();
         return quorum.healthy() + " of " + quorum.voters() + (quorum.voters() == 1 ? " voter" : " voters")
                 + " healthy, " + quorum.majority() + " needed, "
                 + (spare < 0 ? "quorum is lost" : spare == 0 ? "none may fail" : spare + " may fail");

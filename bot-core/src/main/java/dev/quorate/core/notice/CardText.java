@@ -86,10 +86,10 @@ public final class CardText {
         var quorum = row.before().equals(row.after()) && row.during().equals(row.before())
                 ? row.before().toString()
                 : row.before() + " -> "
-                        + (row.during().slack()
+                        + (row.during().failureTolerance()
                                         < Math.min(
-                                                row.before().slack(),
-                                                row.after().slack())
+                                                row.before().failureTolerance(),
+                                                row.after().failureTolerance())
                                 ? row.during() + " -> "
                                 : "")
                         + row.after();

@@ -68,7 +68,7 @@ record Panel(List<Column> columns, List<Story.Row> rows, int x, int y) {
                         "" + quorum.voters(),
                         "" + quorum.healthy(),
                         "" + quorum.majority(),
-                        quorum.slack() < 0 ? "LOST" : "" + quorum.slack());
+                        quorum.failureTolerance() < 0 ? "LOST" : "" + quorum.failureTolerance());
     }
 
     static void cell(Canvas canvas, Cell cell, int left, int top) {

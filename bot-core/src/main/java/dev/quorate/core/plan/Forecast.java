@@ -51,10 +51,10 @@ public record Forecast(List<Row> rows) {
         return rows.getFirst().before();
     }
 
-    /// The row with the least slack; the first of several.
+    /// The row with the least failure tolerance; the first of several.
     public Row worst() {
         return rows.stream()
-                .reduce((a, b) -> b.during().slack() < a.during().slack() ? b : a)
+                .reduce((a, b) -> b.during().failureTolerance() < a.during().failureTolerance() ? b : a)
                 .orElseThrow();
     }
 

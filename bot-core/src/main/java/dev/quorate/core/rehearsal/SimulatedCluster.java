@@ -244,9 +244,9 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         return List.copyOf(world.acts);
     }
 
-    /// The least slack that the voters ever had.
-    public synchronized int leastSlack() {
-        return world.raft.leastSlack();
+    /// The least failure tolerance that the voters ever had.
+    public synchronized int leastTolerance() {
+        return world.raft.leastTolerance();
     }
 
     // The ports.

@@ -40,7 +40,7 @@ final class SimulatedRaft {
     int added;
 
     /// The fewest healthy voters beyond a majority that there ever were; negative when quorum was lost.
-    private int leastSlack = Integer.MAX_VALUE;
+    private int leastTolerance = Integer.MAX_VALUE;
 
     Quorum quorum(Predicate<Member> answers) {
         var voters = members.values().stream().filter(Member::voter).toList();
@@ -50,7 +50,7 @@ final class SimulatedRaft {
     /// Elects where there is a majority and no leader, and lets pending changes through.
     void settle(Predicate<Member> answers) {
         var quorum = quorum(answers);
-        leastSlack = Math.min(leastSlack, quorum.slack());
+        leastTolerance = Math.min(leastTolerance, quorum.failureTolerance());
         if (!quorum.holds()) {
             leader = MemberId.NOBODY;
             return;
@@ -185,7 +185,7 @@ final class SimulatedRaft {
                 .findFirst();
     }
 
-    int leastSlack() {
-        return leastSlack;
+    int leastTolerance() {
+        return leastTolerance;
     }
 }

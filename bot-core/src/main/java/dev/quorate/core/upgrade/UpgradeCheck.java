@@ -236,7 +236,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         next.add("Install " + to.exactly().map(Version::toString).orElse(newest)
                 + " on one member after the other, the leader last; go on to the next when `health` calls all"
                 + " healthy.");
-        if (now.quorum().slack() == 0) {
+        if (now.quorum().failureTolerance() == 0) {
             next.add("Clients wait while a member restarts: " + now.quorum().voters()
                     + (now.quorum().voters() == 1 ? " voter alone has" : " voters have") + " nobody to spare.");
         }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The effects of a step on quorum, row by row for odd and even numbers of voters: `voters/healthy/quorum`, at
-/// the worst moment and afterwards. Of two moments with equal slack it is the later.
+/// the worst moment and afterwards. Of two moments with equal tolerance it is the later.
 class ArithmeticTest {
     /// Voters on hosts 1 to `voters`, the last ones dead; a learner on host 9 that answers, if one is wanted.
     static Arithmetic seats(int voters, int healthy, boolean learner) {
@@ -31,21 +31,21 @@ class ArithmeticTest {
     @CsvSource(delimiter = '|', textBlock = """
         3 voters, 3 healthy: adding a learner moves nothing               | 3 | 3 | add-learner    | 3/3/2 | 3/3/2
         3 voters, 2 healthy: adding a learner moves nothing               | 3 | 2 | add-learner    | 3/2/2 | 3/2/2
-        3 voters, 3 healthy: promoting a healthy learner keeps the slack  | 3 | 3 | promote        | 3/3/2 | 4/4/3
-        2 voters, 2 healthy: promoting a healthy learner gains slack      | 2 | 2 | promote        | 2/2/2 | 3/3/2
-        4 voters, 4 healthy: promoting a healthy learner gains slack      | 4 | 4 | promote        | 4/4/3 | 5/5/3
-        3 voters, 3 healthy: an added voter costs slack until it starts   | 3 | 3 | add-voter      | 4/3/3 | 4/3/3
+        3 voters, 3 healthy: promoting a healthy learner keeps the tolerance  | 3 | 3 | promote        | 3/3/2 | 4/4/3
+        2 voters, 2 healthy: promoting a healthy learner gains tolerance      | 2 | 2 | promote        | 2/2/2 | 3/3/2
+        4 voters, 4 healthy: promoting a healthy learner gains tolerance      | 4 | 4 | promote        | 4/4/3 | 5/5/3
+        3 voters, 3 healthy: an added voter costs tolerance until it starts   | 3 | 3 | add-voter      | 4/3/3 | 4/3/3
         3 voters, 2 healthy: an added voter would lose quorum at once     | 3 | 2 | add-voter      | 4/2/3 | 4/2/3
         1 voter, 1 healthy: an added voter would lose quorum at once      | 1 | 1 | add-voter      | 2/1/2 | 2/1/2
         4 voters, 4 healthy: an added voter costs nothing                 | 4 | 4 | add-voter      | 4/4/3 | 5/4/3
         3 voters, 2 healthy: removing the dead one leaves 2/2/2           | 3 | 2 | remove-dead    | 2/2/2 | 2/2/2
-        4 voters, 3 healthy: removing the dead one gains slack            | 4 | 3 | remove-dead    | 4/3/3 | 3/3/2
-        5 voters, 4 healthy: removing the dead one keeps the slack        | 5 | 4 | remove-dead    | 4/4/3 | 4/4/3
-        5 voters, 3 healthy: removing a dead one leaves no slack, as before | 5 | 3 | remove-dead  | 4/3/3 | 4/3/3
-        3 voters, 3 healthy: removing a healthy one spends the slack      | 3 | 3 | remove-healthy | 2/2/2 | 2/2/2
+        4 voters, 3 healthy: removing the dead one gains tolerance            | 4 | 3 | remove-dead    | 4/3/3 | 3/3/2
+        5 voters, 4 healthy: removing the dead one keeps the tolerance        | 5 | 4 | remove-dead    | 4/4/3 | 4/4/3
+        5 voters, 3 healthy: removing a dead one leaves no tolerance, as before | 5 | 3 | remove-dead  | 4/3/3 | 4/3/3
+        3 voters, 3 healthy: removing a healthy one spends the tolerance      | 3 | 3 | remove-healthy | 2/2/2 | 2/2/2
         2 voters, 2 healthy: removing a healthy one leaves one that decides | 2 | 2 | remove-healthy | 1/1/1 | 1/1/1
-        4 voters, 4 healthy: removing a healthy one keeps the slack       | 4 | 4 | remove-healthy | 3/3/2 | 3/3/2
-        5 voters, 5 healthy: removing a healthy one spends one of slack   | 5 | 5 | remove-healthy | 4/4/3 | 4/4/3
+        4 voters, 4 healthy: removing a healthy one keeps the tolerance       | 4 | 4 | remove-healthy | 3/3/2 | 3/3/2
+        5 voters, 5 healthy: removing a healthy one spends one of tolerance   | 5 | 5 | remove-healthy | 4/4/3 | 4/4/3
         3 voters, 3 healthy: stopping one is felt while it is stopped     | 3 | 3 | stop           | 3/2/2 | 3/2/2
         2 voters, 2 healthy: stopping one loses quorum                    | 2 | 2 | stop           | 2/1/2 | 2/1/2
         5 voters, 5 healthy: moving the lead moves no vote                | 5 | 5 | move-leader    | 5/5/3 | 5/5/3
@@ -88,23 +88,23 @@ class ArithmeticTest {
     }
 
     @Test
-    void with_slack_nobody_is_indispensable_and_without_it_every_healthy_voter_is() {
+    void with_tolerance_nobody_is_indispensable_and_without_it_every_healthy_voter_is() {
         assertThat(seats(3, 3, false).cannotBeSpared()).isEmpty();
         assertThat(seats(3, 2, true).cannotBeSpared())
                 .extracting(Arithmetic.Seat::where)
                 .containsExactly("10.0.1.1", "10.0.1.2");
     }
 
-    @ParameterizedTest(name = "{0} voters, {1} healthy: quorum {2}, slack {3}, holds: {4}")
+    @ParameterizedTest(name = "{0} voters, {1} healthy: quorum {2}, tolerance {3}, holds: {4}")
     @CsvSource({
         "1,1,1,0,true", "1,0,1,-1,false", "2,2,2,0,true", "2,1,2,-1,false", "3,3,2,1,true", "3,2,2,0,true",
         "3,1,2,-1,false", "4,4,3,1,true", "4,3,3,0,true", "4,2,3,-1,false", "5,5,3,2,true", "5,3,3,0,true",
         "5,2,3,-1,false", "9,9,5,4,true", "0,0,1,-1,false"
     })
-    void quorum_is_half_plus_one_of_all_voters(int voters, int healthy, int quorum, int slack, boolean holds) {
+    void quorum_is_half_plus_one_of_all_voters(int voters, int healthy, int quorum, int tolerance, boolean holds) {
         var counted = new Quorum(voters, healthy);
         assertThat(counted.majority()).isEqualTo(quorum);
-        assertThat(counted.slack()).isEqualTo(slack);
+        assertThat(counted.failureTolerance()).isEqualTo(tolerance);
         assertThat(counted.holds()).isEqualTo(holds);
     }
 
@@ -116,8 +116,8 @@ class ArithmeticTest {
 
     @Test
     void quorum_in_words_speaks_of_one_voter_in_the_singular() {
-        assertThat(new Quorum(1, 1).words()).isEqualTo("1 voter, 1 healthy, quorum 1, slack 0");
-        assertThat(new Quorum(3, 2).words()).isEqualTo("3 voters, 2 healthy, quorum 2, slack 0");
+        assertThat(new Quorum(1, 1).words()).isEqualTo("1 voter, 1 healthy, quorum 1, can lose 0");
+        assertThat(new Quorum(3, 2).words()).isEqualTo("3 voters, 2 healthy, quorum 2, can lose 0");
     }
 
     @Test

@@ -251,7 +251,7 @@ class GuardTest {
     void an_objection_is_a_whole_sentence_with_its_figures() {
         assertThat(Guard.objection(new Change.RemoveMember(Scene.id(2)), picture(3, 2, "3.4.23"), NEW))
                 .isEqualTo(Optional.of(new Guard.Objection(
-                        Guard.Reason.LOSES_QUORUM, "It would lose quorum: 2 voters, 1 healthy, quorum 2, slack -1.")));
+                        Guard.Reason.LOSES_QUORUM, "It would lose quorum: 2 voters, 1 healthy, quorum 2, 1 short.")));
     }
 
     private static String instead(Change change, Scene scene) {

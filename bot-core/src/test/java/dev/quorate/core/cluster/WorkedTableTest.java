@@ -12,8 +12,8 @@ import org.junit.jupiter.api.TestFactory;
 /// the
 /// healthy one that is stopped or removed is a follower.
 ///
-/// - `V,H`: voters and how many of them are healthy; `Q`, `S`: quorum and slack
-/// - `ok -> V2 S0`: the guard lets it happen; what is left. Of a stop: the slack while it is stopped; S0
+/// - `V,H`: voters and how many of them are healthy; `Q`, `S`: quorum and tolerance
+/// - `ok -> V2 S0`: the guard lets it happen; what is left. Of a stop: the tolerance while it is stopped; S0
 ///   means that losing any of the others would be an outage, and each of them is named
 /// - `SPENDS_VOTE` and its like: why it is refused. After NO_QUORUM only disaster recovery is left
 /// - `-`: there is no such case
@@ -76,7 +76,7 @@ class WorkedTableTest {
         var quorum = row.picture("3.4.23").quorum();
         switch (column) {
             case "Q" -> assertThat(quorum.majority()).hasToString(cell);
-            case "S" -> assertThat(quorum.slack()).hasToString(cell);
+            case "S" -> assertThat(quorum.failureTolerance()).hasToString(cell);
             case "remove dead" -> is(cell, new Change.RemoveMember(Scene.id(row.voters())), row, ALL);
             case "remove healthy" -> is(cell, new Change.RemoveMember(row.follower()), row, ALL);
             case "add learner, old server" -> is(cell, new Change.AddLearner(NEWCOMER), row, OLD);
@@ -98,7 +98,7 @@ class WorkedTableTest {
         var left = Arithmetic.of(now).after(change).quorum();
         return Guard.objection(change, now, NEWCOMER)
                 .map(objection -> objection.reason().name())
-                .orElse("ok -> V" + left.voters() + " S" + left.slack());
+                .orElse("ok -> V" + left.voters() + " S" + left.failureTolerance());
     }
 
     /// Whether it may happen and leaves every healthy voter one that must not fail.

@@ -21,7 +21,7 @@ class CardTextTest {
         var card = Card.of(Walks.walk("voted"), Scene.client(1));
         assertThat(anonymous(CardText.of(card))).isEqualTo("""
             plan DIGEST-- - replace member 10.0.1.2 in prod-eu - observed 02:11:40 UTC, 2000 ms before this card
-            risk: destructive - 3 voters, 2 healthy, quorum 2, slack 0 -> at worst 3 voters, 2 healthy, quorum 2, slack 0 -> after 2 voters, 2 healthy, quorum 2, slack 0
+            risk: destructive - 3 voters, 2 healthy, quorum 2, can lose 0 -> at worst 3 voters, 2 healthy, quorum 2, can lose 0 -> after 2 voters, 2 healthy, quorum 2, can lose 0
             cluster prod-eu (181c969f82c4656), etcd 3.4.23, state STATE---
              1 Save a snapshot                                            3/2/2            undo: nothing to undo
              2 Stop and mask etcd2.service                                3/2/2            undo: unmask and start

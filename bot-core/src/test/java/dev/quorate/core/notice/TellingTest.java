@@ -83,12 +83,12 @@ class TellingTest {
                         "running: approved by bob, looking before step 1",
                         "... step 1 of 7: Save a snapshot",
                         "ok  step 1 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
-                        "health: 3 voters, 2 healthy, quorum 2, slack 0, down: " + Scene.id(2) + ", leader "
+                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: " + Scene.id(2) + ", leader "
                                 + Scene.id(1),
                         "... step 2 of 7: Stop and mask etcd2.service",
                         "??  step 2 of 7: outcome unknown: no answer; looking",
                         "ok  step 2 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
-                        "health: 3 voters, 2 healthy, quorum 2, slack 0, down: " + Scene.id(2) + ", leader "
+                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: " + Scene.id(2) + ", leader "
                                 + Scene.id(1),
                         "bob asked to stop: the step that runs is finished first",
                         "stopped: Nothing has been changed. Say `resume` or `abort`.");
@@ -111,7 +111,7 @@ class TellingTest {
     void what_a_stop_leaves_names_the_steps_done_and_the_point_passed() {
         assertThat(Leavings.of(Walks.walk("permitted did:1"))).isEqualTo("Nothing has been changed.");
         assertThat(Leavings.of(Walks.walk("permitted did:1 did:2 did:3")))
-                .isEqualTo("Steps 1 to 3 of 7 are done; planned there: 2 voters, 2 healthy, quorum 2, slack 0."
+                .isEqualTo("Steps 1 to 3 of 7 are done; planned there: 2 voters, 2 healthy, quorum 2, can lose 0."
                         + " Step 3 has no way back: a removed id can never return. Next would be step 4: Set the data"
                         + " aside.");
     }
@@ -131,11 +131,11 @@ class TellingTest {
     void what_stands_still_on_the_way_back_counts_only_what_still_stands() {
         var back = "permitted did:1 did:2 did:3 did:4 did:5 stop stopped abort did:-5 intended:-4 failed:-4";
         assertThat(Leavings.of(Walks.walk(back)))
-                .startsWith("Steps 1 to 4 of 7 are done; planned there: 2 voters, 2 healthy, quorum 2, slack 0.")
+                .startsWith("Steps 1 to 4 of 7 are done; planned there: 2 voters, 2 healthy, quorum 2, can lose 0.")
                 .endsWith(" Next would be undo of step 4: Set the data aside.");
         assertThat(Telling.line(Walks.walk(back))).contains(", undo of step 4 of 7: refused");
         assertThat(Leavings.of(Walks.walk("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
-                .isEqualTo("None of the 7 steps is done; planned there: 3 voters, 2 healthy, quorum 2, slack 0.");
+                .isEqualTo("None of the 7 steps is done; planned there: 3 voters, 2 healthy, quorum 2, can lose 0.");
         assertThat(Leavings.of(Walks.walk(
                         "permitted did:1 did:2 stop stopped abort intended:-2 failed:-2 needsperson" + " abort")))
                 .startsWith("Step 1 of 7 is done. Not taken back: steps 2 (Stop and mask etcd2.service).");

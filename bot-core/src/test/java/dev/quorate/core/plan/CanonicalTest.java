@@ -143,7 +143,7 @@ class CanonicalTest {
     void the_forecast_names_the_window_in_which_one_failure_loses_the_cluster() {
         var forecast = Plans.replace().forecast();
         assertThat(forecast.first()).hasToString("3/2/2");
-        assertThat(forecast.worst().during().slack()).isZero();
+        assertThat(forecast.worst().during().failureTolerance()).isZero();
         assertThat(forecast.last()).hasToString("2/2/2");
         assertThat(forecast.window()).contains("while steps 1 to 7 run, losing 10.0.1.1 or 10.0.1.3 loses the cluster");
     }

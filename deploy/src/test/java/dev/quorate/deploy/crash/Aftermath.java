@@ -44,7 +44,9 @@ final class Aftermath {
         // What was on its way when the last bot ended arrives at a look.
         cluster.look(cluster.inventory(List.of()).endpoints().getFirst(), SOON);
         record(entries);
-        expect(cluster.leastSlack() >= folder.incident().leastSlack(), "slack was down to " + cluster.leastSlack());
+        expect(
+                cluster.leastTolerance() >= folder.incident().leastTolerance(),
+                "failure tolerance was down to " + cluster.leastTolerance());
         changes = Stream.concat(saves(), cluster.acts().stream()).toList();
         expect(changes.size() == changes.stream().distinct().count(), "done twice: " + changes);
         if (end.equals("done")) {

@@ -29,16 +29,16 @@ enum Incident {
     private final String size;
     private final String past;
     private final String ask;
-    private final int leastSlack;
+    private final int leastTolerance;
     private final String voters;
 
     /// - `size`: members, proxies and spares, `3+0+1`
     /// - `past`: what has befallen which host, `kill 1, wipe 2`
-    Incident(String size, String past, String ask, int leastSlack, String voters) {
+    Incident(String size, String past, String ask, int leastTolerance, String voters) {
         this.size = size;
         this.past = past;
         this.ask = ask;
-        this.leastSlack = leastSlack;
+        this.leastTolerance = leastTolerance;
         this.voters = voters;
     }
 
@@ -52,8 +52,8 @@ enum Incident {
         return ask;
     }
 
-    int leastSlack() {
-        return leastSlack;
+    int leastTolerance() {
+        return leastTolerance;
     }
 
     Set<String> voters() {

@@ -61,7 +61,7 @@ public final class VersionTraps {
     private static boolean isCalm(Situation now) {
         var picture = now.picture();
         return picture.quorum().healthy() == picture.quorum().voters()
-                && picture.quorum().slack() > 0
+                && picture.quorum().failureTolerance() > 0
                 && picture.alarms().isEmpty()
                 && !(DataComparison.of(now.seen(), picture) instanceof DataComparison.Different);
     }

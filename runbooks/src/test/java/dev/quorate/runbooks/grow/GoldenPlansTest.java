@@ -54,7 +54,7 @@ class GoldenPlansTest {
     @Test
     void the_first_member_gets_a_second_by_way_of_a_learner() {
         var plan = adding(Drawing.OLD, 1);
-        assertThat(plan.forecast().worst().during().slack()).isZero();
+        assertThat(plan.forecast().worst().during().failureTolerance()).isZero();
         Golden.matches("add-second-member", PlanText.of(plan));
     }
 

@@ -43,7 +43,7 @@ class TroubleTest {
                     .isEqualTo("Fence SetAside AddLearner WriteDropIn UnmaskAndReload Start"
                             + " Fence SetAside RemoveDropIn RemoveMember PutBack UnmaskAndStart");
             assertThat(house.answer("bob", "members")).doesNotContain("learner");
-            assertThat(house.cluster.leastSlack()).isEqualTo(1);
+            assertThat(house.cluster.leastTolerance()).isEqualTo(1);
         }
     }
 
@@ -118,7 +118,7 @@ class TroubleTest {
                     .startsWith("failed: Given up. Taken back: all the others. Not taken back: steps ")
                     .contains("2 (Stop and mask etcd2.service on 10.0.1.4)");
             assertThat(house.answer("bob", "members")).doesNotContain("learner");
-            assertThat(house.cluster.leastSlack()).isEqualTo(1);
+            assertThat(house.cluster.leastTolerance()).isEqualTo(1);
         }
     }
 
@@ -159,7 +159,7 @@ class TroubleTest {
     }
 
     @Test
-    void a_voter_that_dies_before_the_promotion_stops_it_for_a_fourth_voter_would_cost_the_slack()
+    void a_voter_that_dies_before_the_promotion_stops_it_for_a_fourth_voter_would_cost_the_tolerance()
             throws InterruptedException {
         try (var house = spare()) {
             var dies = house.following();
@@ -171,7 +171,7 @@ class TroubleTest {
             var told = house.told();
             house.says("bob", "retry");
             assertThat(house.outcomeAfter(told).text()).startsWith("done: ");
-            assertThat(house.cluster.leastSlack()).isZero();
+            assertThat(house.cluster.leastTolerance()).isZero();
         }
     }
 
@@ -187,14 +187,14 @@ class TroubleTest {
     }
 
     @Test
-    void two_proxies_make_five_of_three_and_slack_is_never_less() throws InterruptedException {
+    void two_proxies_make_five_of_three_and_tolerance_is_never_less() throws InterruptedException {
         try (var house = new House(new Size(3, 2, 0))) {
             house.runs(PROMOTE);
             house.outcome();
             var told = house.told();
             house.runs("promote proxy 10.0.1.5");
-            assertThat(house.outcomeAfter(told).text()).contains("5 voters, 5 healthy, quorum 3, slack 2");
-            assertThat(house.cluster.leastSlack()).isEqualTo(1);
+            assertThat(house.outcomeAfter(told).text()).contains("5 voters, 5 healthy, quorum 3, can lose 2");
+            assertThat(house.cluster.leastTolerance()).isEqualTo(1);
         }
     }
 }

@@ -18,10 +18,10 @@ class GoldenPlansTest {
     }
 
     @Test
-    void the_new_one_votes_before_the_old_one_leaves_so_slack_never_falls() {
+    void the_new_one_votes_before_the_old_one_leaves_so_tolerance_never_falls() {
         var plan = moving("10.0.1.2", Drawing.OLD);
         assertThat(plan.forecast().rows())
-                .allSatisfy(row -> assertThat(row.during().slack()).isEqualTo(1));
+                .allSatisfy(row -> assertThat(row.during().failureTolerance()).isEqualTo(1));
         Golden.matches("move-follower", PlanText.of(plan));
     }
 

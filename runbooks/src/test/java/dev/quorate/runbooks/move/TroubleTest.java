@@ -27,7 +27,7 @@ class TroubleTest {
             assertThat(house.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy");
             assertThat(house.kinds()).contains("MoveLeader RemoveMember");
             assertThat(house.cluster.leader()).isNotEqualTo(id);
-            assertThat(house.cluster.leastSlack()).isEqualTo(1);
+            assertThat(house.cluster.leastTolerance()).isEqualTo(1);
         }
     }
 
@@ -54,7 +54,7 @@ class TroubleTest {
             house.runs(ask(old));
             assertThat(house.outcome().text()).startsWith("needs a person: ").contains("was healthy, is down");
             assertThat(house.kinds()).doesNotContain("RemoveMember");
-            assertThat(house.cluster.leastSlack()).isZero();
+            assertThat(house.cluster.leastTolerance()).isZero();
             house.cluster.revive(dies);
             var told = house.told();
             house.says("bob", "retry");
@@ -73,7 +73,7 @@ class TroubleTest {
             assertThat(house.outcomeAfter(told).text())
                     .contains("Given up; everything that was changed has been taken back.");
             assertThat(house.answer("bob", "health")).contains("3 voters, 3 healthy");
-            assertThat(house.cluster.leastSlack()).isEqualTo(1);
+            assertThat(house.cluster.leastTolerance()).isEqualTo(1);
         }
     }
 

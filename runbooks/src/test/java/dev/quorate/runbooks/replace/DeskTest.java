@@ -139,7 +139,7 @@ class DeskTest {
     void health_says_who_is_down_and_why() throws InterruptedException {
         try (var house = broken(3)) {
             assertThat(house.answer("dave", "health"))
-                    .startsWith("prod-eu is degraded: 3 voters, 2 healthy, quorum 2, slack 0")
+                    .startsWith("prod-eu is degraded: 3 voters, 2 healthy, quorum 2, can lose 0")
                     .contains("DOWN     10.0.1.2 (" + house.cluster.memberOn(2) + ", voter): connection refused");
         }
     }

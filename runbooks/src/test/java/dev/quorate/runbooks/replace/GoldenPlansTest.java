@@ -87,9 +87,9 @@ class GoldenPlansTest {
     }
 
     @Test
-    void one_dead_of_five_leaves_slack_to_lose_another() {
+    void one_dead_of_five_leaves_tolerance_to_lose_another() {
         var plan = plan("10.0.1.2", dead(5).state());
-        assertThat(plan.forecast().worst().during().slack()).isEqualTo(1);
+        assertThat(plan.forecast().worst().during().failureTolerance()).isEqualTo(1);
         Golden.matches("replace-dead-of-five", PlanText.of(plan));
     }
 

@@ -39,7 +39,7 @@ class MishapsTest {
             var end = house.awaits(RunState.DONE, RunState.NEEDS_PERSON, RunState.FAILED, RunState.VOID);
             assertThat(end.text()).startsWith("done:");
             assertThat(house.kinds()).isEqualTo(ALL.replace("RemoveMember", "RemoveMember SetAside"));
-            assertThat(house.cluster.leastSlack()).isZero();
+            assertThat(house.cluster.leastTolerance()).isZero();
             assertThat(house.record())
                     .anyMatch(event -> mishap == Mishap.NOT_NOW
                             ? event instanceof RunEvent.Deferred

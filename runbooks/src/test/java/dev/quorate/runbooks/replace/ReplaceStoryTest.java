@@ -19,7 +19,7 @@ class ReplaceStoryTest {
             house.says("bob", "approve " + plan);
             assertThat(house.awaits(RunState.DONE, RunState.NEEDS_PERSON).text())
                     .contains("3 voters, 3 healthy");
-            assertThat(house.cluster.leastSlack()).isZero();
+            assertThat(house.cluster.leastTolerance()).isZero();
             assertThat(house.cluster.memberOn(2)).isNotEqualTo(old);
             assertThat(house.kinds())
                     .isEqualTo("Fence RemoveMember AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn"

@@ -34,7 +34,7 @@ class GuardedRemovalTest {
                         Refusal.class,
                         refusal -> assertThat(refusal.why())
                                 .isEqualTo("It would remove a healthy voter while another one is down: 5 voters,"
-                                        + " 4 healthy, quorum 3, slack 1."));
+                                        + " 4 healthy, quorum 3, can lose 1."));
     }
 
     @Test

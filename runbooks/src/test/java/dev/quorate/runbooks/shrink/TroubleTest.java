@@ -114,7 +114,7 @@ class TroubleTest {
             house.cluster.kill(3);
             house.runs(ASK);
             assertThat(house.outcome().text()).startsWith("done: ").contains("4 voters, 3 healthy");
-            assertThat(house.cluster.leastSlack()).isZero();
+            assertThat(house.cluster.leastTolerance()).isZero();
         }
     }
 

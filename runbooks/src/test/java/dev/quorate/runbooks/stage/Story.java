@@ -219,11 +219,11 @@ public enum Story {
     private final String past;
     private final String ask;
     private final String acts;
-    private final int leastSlack;
+    private final int leastTolerance;
     private final String end;
 
-    Story(int members, int proxies, int spares, String past, String ask, String acts, int leastSlack, String end) {
-        this("3.4.23", members, proxies, spares, past, ask, acts, leastSlack, end);
+    Story(int members, int proxies, int spares, String past, String ask, String acts, int leastTolerance, String end) {
+        this("3.4.23", members, proxies, spares, past, ask, acts, leastTolerance, end);
     }
 
     /// `past`: what has befallen which host, `kill 1, wipe 2`.
@@ -235,7 +235,7 @@ public enum Story {
             String past,
             String ask,
             String acts,
-            int leastSlack,
+            int leastTolerance,
             String end) {
         this.version = version;
         this.members = members;
@@ -244,7 +244,7 @@ public enum Story {
         this.past = past;
         this.ask = ask;
         this.acts = acts;
-        this.leastSlack = leastSlack;
+        this.leastTolerance = leastTolerance;
         this.end = end;
     }
 
@@ -294,8 +294,8 @@ public enum Story {
         return acts;
     }
 
-    public int leastSlack() {
-        return leastSlack;
+    public int leastTolerance() {
+        return leastTolerance;
     }
 
     public String end() {
@@ -303,7 +303,7 @@ public enum Story {
     }
 
     public boolean isDisaster() {
-        return leastSlack < 0;
+        return leastTolerance < 0;
     }
 
     /// Where there is a quorum, a snapshot is taken first; what stands for it with etcd 2 is an act like others.

@@ -230,7 +230,7 @@ final class ThreadTest {
                         Scenes.host(2),
                         "etcd2.service",
                         List.of("raft: elected leader", "```approved by bob")),
-                new Notice.HealthSeen(Scenes.RUN.value(), false, "health: 3 voters, 2 healthy, quorum 2, slack 0"),
+                new Notice.HealthSeen(Scenes.RUN.value(), false, "health: 3 voters, 2 healthy, quorum 2, can lose 0"),
                 new Notice.HealthSeen("", true, "prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Broken("", "I cannot write my record; nothing was begun. Free some disk."),
