@@ -1,7 +1,7 @@
 package dev.quorate.core.mail;
 
 import dev.quorate.core.mail.Courier.Upload;
-import dev.quorate.core.picture.Picture;
+import dev.quorate.core.picture.Image;
 import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.Entry;
@@ -29,7 +29,7 @@ final class Pictures<M> {
     /// The one that is owed first. Kept while it waits for its turn in the chat, for it is costly to draw.
     private Optional<Drawn> drawn = Optional.empty();
 
-    private record Drawn(Picture picture, Instant ended) {}
+    private record Drawn(Image picture, Instant ended) {}
 
     Pictures(Caller<M> caller, Threads threads, Workshop<M> shop) {
         this.caller = caller;
@@ -57,7 +57,7 @@ final class Pictures<M> {
         return drawn.map(there -> posted(run, there.picture(), there.ended())).orElseGet(() -> done(run, "none"));
     }
 
-    private Instant posted(RunId run, Picture picture, Instant ended) {
+    private Instant posted(RunId run, Image picture, Instant ended) {
         var upload = new Upload(
                 caller.channel(),
                 threads.root(run),

@@ -13,7 +13,7 @@ final class AltText {
 
     private AltText() {}
 
-    static String of(Story story) {
+    static String of(Timeline story) {
         var words = new StringBuilder("Quorum of " + story.plan().ask().cluster() + " through run "
                 + story.progress().run() + ", plan " + story.plan().digest().brief() + ", "
                 + story.progress().state().word() + ".");
@@ -27,7 +27,7 @@ final class AltText {
         return words.toString();
     }
 
-    private static String sentence(Story story, Column column) {
+    private static String sentence(Timeline story, Column column) {
         var quorum = column.quorum();
         var others = others(story, column);
         var counted = quorum.voters() == 0
@@ -46,7 +46,7 @@ final class AltText {
                 + (column.first() == column.last() ? "" : " to " + Math.abs(column.last()));
     }
 
-    private static List<String> others(Story story, Column column) {
+    private static List<String> others(Timeline story, Column column) {
         var named = new ArrayList<String>();
         for (var cell : List.of(Cell.DOWN, Cell.LEARNER, Cell.LEARNER_DOWN)) {
             var who = IntStream.range(0, story.rows().size())

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /// Some columns of the table: the steps and their times above, a row for each member, the arithmetic below.
 /// Its corner is at x, y.
-record Panel(List<Column> columns, List<Story.Row> rows, int x, int y) {
+record Panel(List<Column> columns, List<Timeline.Row> rows, int x, int y) {
     static final int NAMES = 300;
     static final int WIDE = 112;
     private static final int HIGH = 60;

@@ -19,15 +19,15 @@ public final class QuorumPicture {
     private QuorumPicture() {}
 
     /// `entries` are those of one run, from its proposal on.
-    public static Picture of(List<Entry> entries) {
-        var story = Story.of(entries);
-        return new Picture(
+    public static Image of(List<Entry> entries) {
+        var story = Timeline.of(entries);
+        return new Image(
                 Png.of(drawn(story)),
                 AltText.of(story),
                 "quorum-" + story.progress().run() + ".png");
     }
 
-    static Canvas drawn(Story story) {
+    static Canvas drawn(Timeline story) {
         var parts = parts(story.columns());
         var high = Panel.height(story.rows().size());
         var canvas = new Canvas(
@@ -40,7 +40,7 @@ public final class QuorumPicture {
         return canvas;
     }
 
-    private static void head(Canvas canvas, Story story) {
+    private static void head(Canvas canvas, Timeline story) {
         var plan = story.plan();
         var room = (canvas.width() - 2 * MARGIN) / (6 * 3);
         canvas.text(MARGIN, MARGIN, within(plan.title(), room), 3, Canvas.BLACK);

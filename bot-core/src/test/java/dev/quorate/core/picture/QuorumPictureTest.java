@@ -52,7 +52,7 @@ final class QuorumPictureTest {
         Files.createDirectories(Path.of("target"));
         Files.write(Path.of("target/quorum.png"), picture.png());
         var read = ImageIO.read(new ByteArrayInputStream(picture.png()));
-        var drawn = QuorumPicture.drawn(Story.of(replaced()));
+        var drawn = QuorumPicture.drawn(Timeline.of(replaced()));
         assertThat(read.getWidth()).isEqualTo(drawn.width());
         assertThat(read.getHeight()).isEqualTo(drawn.height());
         for (var y = 0; y < drawn.height(); y++) {
@@ -72,13 +72,14 @@ final class QuorumPictureTest {
 
     @Test
     void moments_at_which_nothing_differed_share_a_column() {
-        var labels = Story.of(replaced()).columns().stream().map(Column::label).toList();
+        var labels =
+                Timeline.of(replaced()).columns().stream().map(Column::label).toList();
         assertThat(labels).containsExactly("start", "1-2", "3", "4", "5-6", "7-8");
     }
 
     @Test
     void each_member_has_the_pattern_of_what_it_was() {
-        var canvas = QuorumPicture.drawn(Story.of(replaced()));
+        var canvas = QuorumPicture.drawn(Timeline.of(replaced()));
         assertPattern(canvas, 1, 0, Cell.HEALTHY);
         assertPattern(canvas, 1, 1, Cell.DOWN);
         assertPattern(canvas, 2, 1, Cell.ABSENT);
@@ -92,7 +93,7 @@ final class QuorumPictureTest {
     void a_look_that_saw_no_list_is_not_drawn_as_an_empty_one() {
         var entries = new ArrayList<>(replaced().subList(0, 2));
         entries.add(new Entry(RUN, 3, AT, verified(1, facts(Map.of("cluster", "no quorum")), new Quorum(0, 0))));
-        var column = Story.of(entries).columns().getLast();
+        var column = Timeline.of(entries).columns().getLast();
         assertThat(column.cells()).containsOnly(Cell.UNSEEN);
     }
 
@@ -116,8 +117,8 @@ final class QuorumPictureTest {
         }
         var picture = QuorumPicture.of(entries);
         assertThat(picture.altText()).hasSizeLessThanOrEqualTo(1_000).endsWith("More in the picture.");
-        assertThat(QuorumPicture.drawn(Story.of(entries)).width())
-                .isEqualTo(QuorumPicture.drawn(Story.of(replaced())).width());
+        assertThat(QuorumPicture.drawn(Timeline.of(entries)).width())
+                .isEqualTo(QuorumPicture.drawn(Timeline.of(replaced())).width());
     }
 
     @Test

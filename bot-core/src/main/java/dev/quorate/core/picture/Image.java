@@ -1,12 +1,12 @@
 package dev.quorate.core.picture;
 
 /// A PNG, the words for those who do not see it, and its file's name.
-public final class Picture {
+public final class Image {
     private final byte[] png;
     private final String altText;
     private final String fileName;
 
-    Picture(byte[] png, String altText, String fileName) {
+    Image(byte[] png, String altText, String fileName) {
         this.png = png.clone();
         this.altText = altText;
         this.fileName = fileName;

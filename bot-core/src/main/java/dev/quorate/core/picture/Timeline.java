@@ -10,16 +10,16 @@ import java.util.List;
 
 /// The moments of a run at which it looked, and every member that was ever in the list, in order of
 /// appearance.
-record Story(Progress progress, List<Column> columns, List<Row> rows) {
+record Timeline(Progress progress, List<Column> columns, List<Row> rows) {
     /// A member by its id, and the host and port of its first peer URL.
     record Row(String member, String where) {}
 
-    Story {
+    Timeline {
         columns = List.copyOf(columns);
         rows = List.copyOf(rows);
     }
 
-    static Story of(List<Entry> entries) {
+    static Timeline of(List<Entry> entries) {
         var progress = Progress.of(entries);
         var plan = progress.request().plan();
         var moments = new ArrayList<Moment>();
@@ -30,7 +30,7 @@ record Story(Progress progress, List<Column> columns, List<Row> rows) {
             }
         }
         var rows = rows(moments);
-        return new Story(
+        return new Timeline(
                 progress, Column.of(moments, rows.stream().map(Row::member).toList()), rows);
     }
 
