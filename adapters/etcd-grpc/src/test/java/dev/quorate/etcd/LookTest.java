@@ -3,12 +3,12 @@ package dev.quorate.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
@@ -215,7 +215,7 @@ final class LookTest {
 
     private Optional<Integer> healthyVoters() {
         var seen = new ClusterState(new ClusterName("lab"), clock.now(), lookAtAll(), List.of(), List.of());
-        return seen.picture() instanceof Picture.Clear clear
+        return seen.health() instanceof ClusterHealth.Clear clear
                 ? Optional.of(clear.healthyVoters().size())
                 : Optional.empty();
     }

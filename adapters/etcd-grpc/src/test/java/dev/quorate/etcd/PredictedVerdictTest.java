@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdBinary;
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Picture;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ServerVerdict;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Outcome;
@@ -136,8 +136,8 @@ final class PredictedVerdictTest {
         }
     }
 
-    private static boolean takes(String verdict, Picture.Clear now) {
-        var healthy = (Picture.Healthy) requireNonNull(now.health().get(now.leader()));
+    private static boolean takes(String verdict, ClusterHealth.Clear now) {
+        var healthy = (ClusterHealth.Healthy) requireNonNull(now.health().get(now.leader()));
         return switch (verdict) {
             case "takes" -> true;
             case "refuses" -> false;
@@ -146,7 +146,7 @@ final class PredictedVerdictTest {
         };
     }
 
-    private static Change change(String words, Picture.Clear now) {
+    private static Change change(String words, ClusterHealth.Clear now) {
         return switch (words) {
             case "add a learner", "add a learner to stay" -> new Change.AddLearner(newcomer());
             case "add a voter", "add a voter to stay" -> new Change.AddVoter(newcomer());

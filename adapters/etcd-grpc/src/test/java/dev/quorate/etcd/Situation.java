@@ -2,11 +2,11 @@ package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
@@ -78,7 +78,7 @@ final class Situation implements AutoCloseable {
             throw new AssertionError("etcd took no learner");
         }
         endpoints.add(cluster.join(peerUrl));
-        clear("the learner answers", picture -> picture.learners().stream().allMatch(picture::healthy));
+        clear("the learner answers", health -> health.learners().stream().allMatch(health::healthy));
     }
 
     /// The learner dies, and the others go on writing.
@@ -92,15 +92,14 @@ final class Situation implements AutoCloseable {
     }
 
     /// `voters/healthy`, as soon as it looks like that.
-    Picture.Clear seen(String votersAndHealthy) {
+    ClusterHealth.Clear seen(String votersAndHealthy) {
         return clear(
                 "it looks like " + votersAndHealthy,
-                picture ->
-                        (picture.voters().size() + "/" + picture.healthyVoters().size()).equals(votersAndHealthy));
+                health -> (health.voters().size() + "/" + health.healthyVoters().size()).equals(votersAndHealthy));
     }
 
     /// Asks again only where a yes is expected: a no that passes by itself is then no verdict.
-    Outcome ask(Change change, Picture.Clear now, boolean expected) {
+    Outcome ask(Change change, ClusterHealth.Clear now, boolean expected) {
         var call = call(change, now);
         var via = endpoint(now.leader());
         return expected
@@ -120,12 +119,12 @@ final class Situation implements AutoCloseable {
             case Change.RemoveMember _, Change.Promote _, Change.MoveLeader _ ->
                 throw new IllegalArgumentException(change.toString());
         };
-        var now = clear("it is in the list", picture -> picture.withPeerUrl(url).isPresent());
+        var now = clear("it is in the list", health -> health.withPeerUrl(url).isPresent());
         var taken = ask(new Change.RemoveMember(id(url, now)), now, true);
         if (!(taken instanceof Outcome.Done)) {
             throw new AssertionError("what was added could not be taken away again: " + taken);
         }
-        clear("it is out of the list", picture -> picture.withPeerUrl(url).isEmpty());
+        clear("it is out of the list", health -> health.withPeerUrl(url).isEmpty());
     }
 
     @Override
@@ -134,7 +133,7 @@ final class Situation implements AutoCloseable {
         cluster.close();
     }
 
-    private static EtcdCall call(Change change, Picture.Clear now) {
+    private static EtcdCall call(Change change, ClusterHealth.Clear now) {
         return switch (change) {
             case Change.AddLearner(var url) -> new EtcdCall.Add(url, true);
             case Change.AddVoter(var url) -> new EtcdCall.Add(url, false);
@@ -146,7 +145,7 @@ final class Situation implements AutoCloseable {
         };
     }
 
-    private static MemberId id(Url url, Picture.Clear now) {
+    private static MemberId id(Url url, ClusterHealth.Clear now) {
         return now.withPeerUrl(url).map(Member::id).orElseThrow();
     }
 
@@ -154,11 +153,11 @@ final class Situation implements AutoCloseable {
         return eventually(member + " answers", () -> look().answeringAs(member)).endpoint();
     }
 
-    private Picture.Clear clear(String what, Predicate<Picture.Clear> sought) {
+    private ClusterHealth.Clear clear(String what, Predicate<ClusterHealth.Clear> sought) {
         return eventually(
                 what,
-                () -> look().picture() instanceof Picture.Clear picture && sought.test(picture)
-                        ? Optional.of(picture)
+                () -> look().health() instanceof ClusterHealth.Clear health && sought.test(health)
+                        ? Optional.of(health)
                         : Optional.empty());
     }
 
@@ -180,7 +179,7 @@ final class Situation implements AutoCloseable {
                 return found.get();
             }
         }
-        throw new AssertionError("in vain waited until " + what + "; " + look().picture());
+        throw new AssertionError("in vain waited until " + what + "; " + look().health());
     }
 
     private void pause(Duration time) {

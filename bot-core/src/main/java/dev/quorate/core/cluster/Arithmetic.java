@@ -21,14 +21,14 @@ public record Arithmetic(List<Seat> seats) {
         seats = List.copyOf(seats);
     }
 
-    public static Arithmetic of(Picture.Clear picture) {
-        return new Arithmetic(picture.members().stream()
+    public static Arithmetic of(ClusterHealth.Clear health) {
+        return new Arithmetic(health.members().stream()
                 .map(member -> new Seat(
                         member.id(),
                         member.peerUrls().getFirst(),
                         member.where(),
                         member.voter(),
-                        picture.healthy(member)))
+                        health.healthy(member)))
                 .toList());
     }
 

@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 /// Healthy voters that run while the disk for their data is not mounted. What they hold lies in the folder under
 /// its place, and the next mount or boot hides it. If that is true of a majority, all of them may have begun with
 /// empty folders.
-public record BesideDisk(Picture.Clear picture, List<HostView.Reached> hosts) {
-    public static BesideDisk in(ClusterState seen, Picture.Clear picture) {
+public record BesideDisk(ClusterHealth.Clear health, List<HostView.Reached> hosts) {
+    public static BesideDisk in(ClusterState seen, ClusterHealth.Clear health) {
         return new BesideDisk(
-                picture,
-                picture.healthyVoters().stream()
+                health,
+                health.healthyVoters().stream()
                         .flatMap(member -> seen.answeringAs(member.id()).stream())
                         .flatMap(view -> seen.host(view.endpoint().address()).stream())
                         .filter(HostView.Reached.class::isInstance)
@@ -20,7 +20,7 @@ public record BesideDisk(Picture.Clear picture, List<HostView.Reached> hosts) {
     }
 
     public boolean isMajority() {
-        return 2 * hosts.size() > picture.voters().size();
+        return 2 * hosts.size() > health.voters().size();
     }
 
     /// One sentence for each, without its full stop.

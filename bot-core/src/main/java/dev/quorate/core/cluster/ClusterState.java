@@ -49,8 +49,8 @@ public record ClusterState(
     }
 
     /// What the views add up to, or why they do not.
-    public Picture picture() {
-        return Picture.of(this);
+    public ClusterHealth health() {
+        return ClusterHealth.of(this);
     }
 
     public Optional<HostView> host(Address address) {
@@ -116,5 +116,12 @@ public record ClusterState(
 
     public Fingerprint fingerprint() {
         return Fingerprint.of(this);
+    }
+
+    /// @deprecated Use [#health()].
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Picture picture() {
+        return Picture.of(this);
     }
 }

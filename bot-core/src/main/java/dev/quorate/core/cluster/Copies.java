@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 ///
 /// An entry that any member knows to be committed lies in the logs of a majority. So where a stopped member has one
 /// that the cluster does not have, the cluster has lost data, whoever is healthy.
-public record Copies(ClusterState seen, Picture.Clear cluster) {
+public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 

@@ -112,9 +112,9 @@ public sealed interface DataComparison {
     }
 
     /// The voters whose hashes are equal, where they are more than half of all voters; else nobody.
-    static Set<MemberId> agreeing(ClusterState seen, Picture.Clear picture) {
-        var agreeing = switch (of(seen, picture)) {
-            case Equal(_, _, var unhashed) -> unhashed.isEmpty() ? picture.healthyVoters() : List.<Member>of();
+    static Set<MemberId> agreeing(ClusterState seen, ClusterHealth.Clear health) {
+        var agreeing = switch (of(seen, health)) {
+            case Equal(_, _, var unhashed) -> unhashed.isEmpty() ? health.healthyVoters() : List.<Member>of();
             case Different different ->
                 different
                         .majority()
@@ -123,22 +123,22 @@ public sealed interface DataComparison {
                         .orElse(List.of());
             case Open _ -> List.<Member>of();
         };
-        return 2 * agreeing.size() > picture.voters().size()
+        return 2 * agreeing.size() > health.voters().size()
                 ? agreeing.stream().map(Member::id).collect(Collectors.toSet())
                 : Set.of();
     }
 
-    static DataComparison of(ClusterState seen, Picture.Clear picture) {
-        var all = MemberData.of(seen, picture);
+    static DataComparison of(ClusterState seen, ClusterHealth.Clear health) {
+        var all = MemberData.of(seen, health);
         var furthest = MemberData.furthest(all);
-        var voters = picture.voters().size();
+        var voters = health.voters().size();
         if (furthest.isEmpty()) {
             return new Open("no healthy voter tells its revision");
         }
         var lacking =
                 all.stream().filter(member -> member.lacks(furthest.get())).toList();
         return lacking.isEmpty()
-                ? hashes(all, furthest.get().revision(), voters, picture.isAll(Generation.V2))
+                ? hashes(all, furthest.get().revision(), voters, health.isAll(Generation.V2))
                 : new Different(byRevision(all, lacking), voters);
     }
 

@@ -22,7 +22,8 @@ public record Diagnosis(String why, String cure) {
                         .or(() -> owner(host, unit))
                         .or(() -> betweenMembers(seen, host))
                         .or(() -> certificate(seen, host, unit))
-                        .or(() -> new StartFailure(host, unit, seen.picture() instanceof Picture.Clear).diagnosis()));
+                        .or(() -> new StartFailure(host, unit, seen.health() instanceof ClusterHealth.Clear)
+                                .diagnosis()));
     }
 
     /// What keeps the other members from talking to a member whose etcd may well run: its certificate for them has
@@ -82,9 +83,9 @@ public record Diagnosis(String why, String cure) {
 
     /// A healthy majority has all that lies there, and something does.
     private static boolean isCovered(ClusterState seen, HostView.Reached host) {
-        return seen.picture() instanceof Picture.Clear picture
+        return seen.health() instanceof ClusterHealth.Clear health
                 && host.facts().data().flatMap(HostView.DataDirectory::end).isPresent()
-                && new Copies(seen, picture).standing(host.address()) instanceof Copies.Covered;
+                && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered;
     }
 
     /// The disk under the data directory is not mounted.

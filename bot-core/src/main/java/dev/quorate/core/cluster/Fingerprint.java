@@ -48,10 +48,10 @@ public record Fingerprint(SortedMap<String, String> facts) {
 
     public static Fingerprint of(ClusterState state) {
         var facts = new TreeMap<String, String>();
-        switch (state.picture()) {
-            case Picture.Clear clear -> addCluster(clear, facts);
-            case Picture.NoQuorum _ -> facts.put("cluster", NO_QUORUM);
-            case Picture.Blind(var reasons) -> facts.put("cluster", "blind: " + String.join(" ", reasons));
+        switch (state.health()) {
+            case ClusterHealth.Clear clear -> addCluster(clear, facts);
+            case ClusterHealth.NoQuorum _ -> facts.put("cluster", NO_QUORUM);
+            case ClusterHealth.Blind(var reasons) -> facts.put("cluster", "blind: " + String.join(" ", reasons));
         }
         state.hosts().forEach(host -> addHost(host, facts));
         return new Fingerprint(facts);
@@ -88,14 +88,14 @@ public record Fingerprint(SortedMap<String, String> facts) {
         }
     }
 
-    private static void addCluster(Picture.Clear clear, TreeMap<String, String> facts) {
+    private static void addCluster(ClusterHealth.Clear clear, TreeMap<String, String> facts) {
         facts.put("cluster", clear.id().hex());
         facts.put("leader", clear.leader().hex());
         clear.members().forEach(member -> {
             facts.put("member/" + member.id(), member.peerUrls() + (member.learner() ? " learner" : " voter"));
             var health = clear.health().get(member.id());
-            facts.put("health/" + member.id(), health instanceof Picture.Healthy ? "healthy" : "down");
-            if (health instanceof Picture.Healthy healthy) {
+            facts.put("health/" + member.id(), health instanceof ClusterHealth.Healthy ? "healthy" : "down");
+            if (health instanceof ClusterHealth.Healthy healthy) {
                 facts.put("version/" + member.id(), healthy.version().toString());
             }
         });

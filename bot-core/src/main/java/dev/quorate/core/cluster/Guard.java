@@ -70,7 +70,7 @@ public final class Guard {
 
     /// Empty when the change may happen. `ours` is the peer URL of the learner that this plan itself added,
     /// which is the only learner that may be there; before that step it is the URL that the plan will use.
-    public static Optional<Objection> objection(Change change, Picture.Clear now, Url ours) {
+    public static Optional<Objection> objection(Change change, ClusterHealth.Clear now, Url ours) {
         return switch (change) {
             case Change.Free _ -> Optional.empty();
             case Change.Guarded guarded ->
@@ -114,7 +114,7 @@ public final class Guard {
                 && arithmetic.seats().stream().anyMatch(seat -> seat.id().equals(id) && seat.voter() && seat.healthy());
     }
 
-    private static Optional<Objection> leader(Change.Guarded change, Picture.Clear now) {
+    private static Optional<Objection> leader(Change.Guarded change, ClusterHealth.Clear now) {
         if (now.leader().isNobody()) {
             return object(Reason.NO_QUORUM, "The cluster has no leader at this moment.");
         }
@@ -131,7 +131,7 @@ public final class Guard {
     }
 
     /// No call moves the lead of etcd 2: there a leader is stopped, and the others elect.
-    private static boolean canMoveItsLead(Picture.Clear now) {
+    private static boolean canMoveItsLead(ClusterHealth.Clear now) {
         return !now.isAll(Generation.V2);
     }
 
@@ -139,7 +139,7 @@ public final class Guard {
         return object(Reason.LEADER, "Member " + id + " leads the cluster; the lead has to move away first.");
     }
 
-    private static Optional<Objection> alarms(Change.Guarded change, Picture.Clear now) {
+    private static Optional<Objection> alarms(Change.Guarded change, ClusterHealth.Clear now) {
         return now.alarms().stream()
                 .filter(alarm -> stops(alarm.kind(), change))
                 .filter(alarm -> alarm.kind() != Alarm.Kind.CORRUPT || !parts(change, now))
@@ -157,7 +157,7 @@ public final class Guard {
     }
 
     /// Where a majority is proven to hold the same data, a member outside of it may leave.
-    private static boolean parts(Change.Guarded change, Picture.Clear now) {
+    private static boolean parts(Change.Guarded change, ClusterHealth.Clear now) {
         return switch (change) {
             case Change.Stop(var id) -> now.isOutsideMajority(id);
             case Change.RemoveMember(var id) -> now.isOutsideMajority(id);
@@ -165,7 +165,7 @@ public final class Guard {
         };
     }
 
-    private static String whoIsRight(Picture.Clear now) {
+    private static String whoIsRight(ClusterHealth.Clear now) {
         if (now.agreeing().isEmpty()) {
             return "No majority of the voters is seen to hold the same data, so nobody can tell who is right: save a"
                     + " snapshot of each (`etcdctl snapshot save`) and compare their keys before anybody changes the"
@@ -195,7 +195,7 @@ public final class Guard {
     }
 
     /// One change of members at a time, the next when the newcomer of the last one has started.
-    private static Optional<Objection> membership(Change.Guarded change, Picture.Clear now, Url ours) {
+    private static Optional<Objection> membership(Change.Guarded change, ClusterHealth.Clear now, Url ours) {
         return heals(change, now)
                 ? Optional.empty()
                 : alien(now, ours).or(() -> unstarted(now)).or(() -> secondAdd(change, now));
@@ -203,14 +203,14 @@ public final class Guard {
 
     /// Taking out a learner or a voter that never started is the way back from a change that stopped half
     /// way, whoever began it and whatever else was left half done.
-    private static boolean heals(Change.Guarded change, Picture.Clear now) {
+    private static boolean heals(Change.Guarded change, ClusterHealth.Clear now) {
         return change instanceof Change.RemoveMember(var id)
                 && now.member(id)
                         .filter(member -> member.learner() || !member.started())
                         .isPresent();
     }
 
-    private static Optional<Objection> alien(Picture.Clear now, Url ours) {
+    private static Optional<Objection> alien(ClusterHealth.Clear now, Url ours) {
         return now.learners().stream()
                 .filter(member -> !member.hasPeerUrl(ours))
                 .findFirst()
@@ -220,7 +220,7 @@ public final class Guard {
                         takeOut(member)));
     }
 
-    private static Optional<Objection> unstarted(Picture.Clear now) {
+    private static Optional<Objection> unstarted(ClusterHealth.Clear now) {
         return now.voters().stream()
                 .filter(member -> !member.started())
                 .findFirst()
@@ -235,7 +235,7 @@ public final class Guard {
         return "If nobody is adding it right now, ask `remove member " + member.id() + "`; then ask again.";
     }
 
-    private static Optional<Objection> secondAdd(Change.Guarded change, Picture.Clear now) {
+    private static Optional<Objection> secondAdd(Change.Guarded change, ClusterHealth.Clear now) {
         return now.learners().stream()
                 .filter(_ -> isAdd(change))
                 .findFirst()
@@ -246,7 +246,7 @@ public final class Guard {
                         takeOut(member)));
     }
 
-    private static Optional<Objection> promotion(Change.Guarded change, Picture.Clear now) {
+    private static Optional<Objection> promotion(Change.Guarded change, ClusterHealth.Clear now) {
         return change instanceof Change.Promote(var url)
                 ? now.withPeerUrl(url)
                         .filter(member -> !now.healthy(member))
@@ -259,7 +259,7 @@ public final class Guard {
 
     /// What gives no vote may leave in the middle of an upgrade: to finish that beside a dead voter is to restart
     /// healthy ones without slack.
-    private static Optional<Objection> versions(Change.Guarded change, Picture.Clear now) {
+    private static Optional<Objection> versions(Change.Guarded change, ClusterHealth.Clear now) {
         var versions = now.versions();
         var mixed = versions.stream().anyMatch(version -> !version.sameMinor(versions.getFirst()));
         return mixed && !takesNoVote(change, now)
@@ -269,12 +269,12 @@ public final class Guard {
                 : Optional.empty();
     }
 
-    private static boolean takesNoVote(Change.Guarded change, Picture.Clear now) {
+    private static boolean takesNoVote(Change.Guarded change, ClusterHealth.Clear now) {
         return change instanceof Change.RemoveMember(var id)
                 && now.healthyVoters().stream().noneMatch(member -> member.id().equals(id));
     }
 
-    private static Optional<Objection> server(Change.Guarded change, Picture.Clear now) {
+    private static Optional<Objection> server(Change.Guarded change, ClusterHealth.Clear now) {
         return ServerVerdict.predicted(change, now).map(why -> new Objection(Reason.ETCD_REFUSES, why));
     }
 

@@ -19,8 +19,8 @@ public record MemberData(
         long bytes,
         Optional<DataHash> hash) {
     /// Of all healthy voters that answer.
-    public static List<MemberData> of(ClusterState seen, Picture.Clear picture) {
-        return picture.healthyVoters().stream()
+    public static List<MemberData> of(ClusterState seen, ClusterHealth.Clear health) {
+        return health.healthyVoters().stream()
                 .flatMap(member -> seen.answeringAs(member.id()).stream()
                         .filter(view -> view.reading() instanceof EndpointView.Current)
                         .map(view -> of(

@@ -9,7 +9,7 @@ public final class ServerVerdict {
     private ServerVerdict() {}
 
     /// Empty when the server will accept; otherwise a sentence with the reason it will refuse.
-    public static Optional<String> predicted(Change change, Picture.Clear now) {
+    public static Optional<String> predicted(Change change, ClusterHealth.Clear now) {
         return switch (change) {
             case Change.AddLearner _ ->
                 noLearners(now).or(() -> learnerVerdict(now)).or(() -> addVerdict(now));
@@ -21,7 +21,7 @@ public final class ServerVerdict {
         };
     }
 
-    private static Optional<String> noLearners(Picture.Clear now) {
+    private static Optional<String> noLearners(ClusterHealth.Clear now) {
         return now.versions().stream()
                 .filter(version -> !version.hasLearners())
                 .findFirst()
@@ -30,18 +30,18 @@ public final class ServerVerdict {
 
     /// etcd 2 refuses no add and no removal, unless `strict-reconfig-check` is on, which it is not by default
     /// and which then asks less than our own guards.
-    private static boolean isLax(Picture.Clear now) {
+    private static boolean isLax(ClusterHealth.Clear now) {
         return now.isAll(Generation.V2);
     }
 
     /// 3.4 and 3.5 allow one learner; from 3.6 on more, which we do not use.
-    private static Optional<String> learnerVerdict(Picture.Clear now) {
+    private static Optional<String> learnerVerdict(ClusterHealth.Clear now) {
         return now.learners().isEmpty()
                 ? Optional.empty()
                 : Optional.of("etcd will refuse it: there is a learner already.");
     }
 
-    private static Optional<String> addVerdict(Picture.Clear now) {
+    private static Optional<String> addVerdict(ClusterHealth.Clear now) {
         var voters = now.voters().size();
         var connected = now.healthyVoters().size();
         var strictest = strictest(now);
@@ -52,7 +52,7 @@ public final class ServerVerdict {
                         + " voters are connected, it wants " + needed + ".");
     }
 
-    private static Optional<String> startedVerdict(Picture.Clear now) {
+    private static Optional<String> startedVerdict(ClusterHealth.Clear now) {
         var started = now.voters().stream().filter(Member::started).count();
         var needed = new Quorum(now.voters().size() + 1, 0).majority();
         return now.voters().size() == 1 || started >= needed || isLax(now)
@@ -60,7 +60,7 @@ public final class ServerVerdict {
                 : Optional.of("etcd will refuse it: not enough started members.");
     }
 
-    private static Optional<String> removeVerdict(MemberId id, Picture.Clear now) {
+    private static Optional<String> removeVerdict(MemberId id, ClusterHealth.Clear now) {
         var target = now.member(id);
         if (target.isEmpty() || target.get().learner() || isLax(now)) {
             return Optional.empty();
@@ -82,7 +82,7 @@ public final class ServerVerdict {
     /// How far a learner has got only the leader knows. One that does not answer is taken to be behind,
     /// which errs on the careful side; one that answers gets there in moments, and that is waited for and
     /// not predicted.
-    private static Optional<String> promoteVerdict(Member member, Picture.Clear now) {
+    private static Optional<String> promoteVerdict(Member member, ClusterHealth.Clear now) {
         if (member.voter()) {
             return Optional.of("etcd will refuse it: it is a voter, and only a learner is promoted.");
         }
@@ -97,7 +97,7 @@ public final class ServerVerdict {
 
     /// Any of the healthy may come to serve the call, so the one that wants most decides: the oldest of
     /// those that want every voter connected, else the oldest.
-    private static Version strictest(Picture.Clear now) {
+    private static Version strictest(ClusterHealth.Clear now) {
         return now.versions().stream()
                 .min(Comparator.comparing(Version::addsWithQuorumOnly).thenComparing(Comparator.naturalOrder()))
                 .orElse(new Version(3, 4, 0));

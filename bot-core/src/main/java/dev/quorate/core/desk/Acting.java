@@ -1,9 +1,9 @@
 package dev.quorate.core.desk;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -55,8 +55,8 @@ final class Acting {
                         .orElseGet(() -> Acted.blindly(cluster.hosts().act(onHost, deadline)));
             case Action.OnCluster onCluster ->
                 Acted.blindly(
-                        seen.picture() instanceof Picture.Clear picture
-                                ? call(onCluster, seen, picture, deadline, saving)
+                        seen.health() instanceof ClusterHealth.Clear health
+                                ? call(onCluster, seen, health, deadline, saving)
                                 : new Outcome.Refused("the cluster cannot be seen clearly now"));
         };
     }
@@ -64,10 +64,10 @@ final class Acting {
     private Outcome call(
             Action.OnCluster action,
             ClusterState seen,
-            Picture.Clear picture,
+            ClusterHealth.Clear health,
             Duration deadline,
             EtcdPort.Transfer saving) {
-        return Calls.of(action, seen, picture)
+        return Calls.of(action, seen, health)
                 .map(found -> found.call() instanceof EtcdCall.Save save
                         ? cluster.etcd().save(save, found.via(), deadline, saving)
                         : cluster.etcd()

@@ -1,9 +1,9 @@
 package dev.quorate.core.desk;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Refusal;
 import java.util.Optional;
 import java.util.Set;
@@ -17,10 +17,10 @@ final class AnotherCluster {
     /// `known`: the ids that the cluster may have; with none, whatever is there is believed. Where nobody answers
     /// for a quorum, the logs on the hosts say whose they are.
     static Optional<Refusal> refusal(Set<ClusterId> known, ClusterState seen) {
-        return switch (seen.picture()) {
-            case Picture.Clear clear ->
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear ->
                 refusal(known, seen, clear.id(), "Its endpoints answer as", "Correct the endpoints");
-            case Picture.NoQuorum _ ->
+            case ClusterHealth.NoQuorum _ ->
                 seen.hosts().stream()
                         .flatMap(host -> log(host).stream()
                                 .flatMap(log -> refusal(
@@ -31,7 +31,7 @@ final class AnotherCluster {
                                         "If another cluster shares that host, bring this one back by hand")
                                         .stream()))
                         .findFirst();
-            case Picture.Blind _ -> Optional.empty();
+            case ClusterHealth.Blind _ -> Optional.empty();
         };
     }
 

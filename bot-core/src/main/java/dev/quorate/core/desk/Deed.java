@@ -2,11 +2,11 @@ package dev.quorate.core.desk;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
@@ -50,10 +50,10 @@ record Deed(Plan plan, Mark mark) {
     /// What is done now. On the way back nobody is started who has more than the cluster, or whose data cannot be read:
     /// beside those who lack it, it would be overwritten. Its unit is unmasked and stays stopped.
     List<Action> actions(ClusterState seen) {
-        return mark.isBack() && seen.picture() instanceof Picture.Clear picture
+        return mark.isBack() && seen.health() instanceof ClusterHealth.Clear health
                 ? actions().stream()
                         .map(action -> action instanceof Action.UnmaskAndStart(var host, var unit)
-                                        && !new Copies(seen, picture).mayStart(host)
+                                        && !new Copies(seen, health).mayStart(host)
                                 ? new Action.UnmaskAndReload(host, unit)
                                 : action)
                         .toList()
@@ -71,7 +71,7 @@ record Deed(Plan plan, Mark mark) {
 
     /// Whether it is done. A proof counts only from the cluster that was approved.
     Verdict proof(ClusterState seen) {
-        return seen.picture() instanceof Picture.Clear clear && !clear.id().equals(plan.clusterId())
+        return seen.health() instanceof ClusterHealth.Clear clear && !clear.id().equals(plan.clusterId())
                 ? Verdict.never("the endpoints answer as cluster " + clear.id() + " now, not as " + plan.clusterId())
                 : proof().on(seen);
     }
@@ -88,8 +88,8 @@ record Deed(Plan plan, Mark mark) {
         if (isBeyondGuarding() || givesBack()) {
             return Optional.empty();
         }
-        return seen.picture() instanceof Picture.Clear picture
-                ? Guard.objection(Calls.change(action(), picture), picture, ours(picture))
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? Guard.objection(Calls.change(action(), health), health, ours(health))
                         .map(objection -> withoutStop(objection.why()))
                 : Optional.of("the cluster cannot be seen clearly now");
     }
@@ -123,7 +123,7 @@ record Deed(Plan plan, Mark mark) {
 
     /// Where the plan's own new member is or will be: the one that the latest step up to here adds, or else the
     /// first. A plan that adds nobody may promote one that is there. Else it names a voter, which no learner is.
-    private Url ours(Picture.Clear now) {
+    private Url ours(ClusterHealth.Clear now) {
         return added(plan.steps().subList(0, mark.step()))
                 .reduce((_, later) -> later)
                 .or(() -> added(plan.steps()).findFirst())
@@ -153,7 +153,7 @@ record Deed(Plan plan, Mark mark) {
     boolean canBeSeen(ClusterState seen) {
         return action() instanceof Action.OnHost onHost
                 ? seen.facts(onHost.host()).isPresent()
-                : seen.picture() instanceof Picture.Clear;
+                : seen.health() instanceof ClusterHealth.Clear;
     }
 
     /// What was to be started and was, though its proof is not there yet: that a unit was started is one thing, that

@@ -1,8 +1,8 @@
 package dev.quorate.core.desk;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.port.Sightings;
 import dev.quorate.core.run.RunState;
@@ -17,14 +17,14 @@ record FurthestSeen(Sightings sightings, Ledger ledger) {
     /// The same look, with what was seen before. What goes further than that is remembered instead.
     ClusterState in(ClusterState seen) {
         var before = sightings.last(seen.name()).filter(then -> !isRecoveredSince(seen.name(), then.at()));
-        if (seen.picture() instanceof Picture.Clear picture
-                && before.filter(then -> then.cluster().equals(picture.id()) && then.revision() > picture.revision())
+        if (seen.health() instanceof ClusterHealth.Clear health
+                && before.filter(then -> then.cluster().equals(health.id()) && then.revision() > health.revision())
                         .isEmpty()) {
             var index = seen.answered().stream()
                     .mapToLong(view -> view.status().raftIndex())
                     .max()
                     .orElse(0);
-            sightings.keep(seen.name(), new Sighting(picture.id(), picture.revision(), index, seen.at()));
+            sightings.keep(seen.name(), new Sighting(health.id(), health.revision(), index, seen.at()));
         }
         return seen.with(before);
     }

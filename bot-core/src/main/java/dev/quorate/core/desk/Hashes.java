@@ -1,10 +1,10 @@
 package dev.quorate.core.desk;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
@@ -32,12 +32,12 @@ record Hashes(EtcdPort etcd, Clock clock) {
 
     /// The same look with the hashes, at the highest revision that any member had.
     ClusterState in(ClusterState seen) throws InterruptedException {
-        if (!(seen.picture() instanceof Picture.Clear picture)) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return seen;
         }
-        var members = MemberData.of(seen, picture).stream()
+        var members = MemberData.of(seen, health).stream()
                 .sorted(Comparator.comparing(
-                        (MemberData one) -> one.member().id().equals(picture.leader())))
+                        (MemberData one) -> one.member().id().equals(health.leader())))
                 .toList();
         return members.size() < 2 ? seen : seen.with(hashes(members));
     }
@@ -45,11 +45,11 @@ record Hashes(EtcdPort etcd, Clock clock) {
     /// The look that a plan is made from. Whose data is right matters where etcd says that some is corrupt, and where a
     /// runbook asks for it and every voter is healthy.
     ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
-        return seen.picture() instanceof Picture.Clear picture
-                        && (picture.isCorrupt()
+        return seen.health() instanceof ClusterHealth.Clear health
+                        && (health.isCorrupt()
                                 || (runbook.details().contains(Detail.HASHES)
-                                        && picture.quorum().healthy()
-                                                == picture.quorum().voters()))
+                                        && health.quorum().healthy()
+                                                == health.quorum().voters()))
                 ? in(seen)
                 : seen;
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.desk;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
@@ -7,7 +8,6 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -39,15 +39,15 @@ final class HealthLooks {
 
     ClusterState at(Desk.Watched cluster) throws InterruptedException {
         var seen = furthest.in(new StoredData(cluster).in(new Observer(cluster, clock).look(List.of())));
-        return seen.picture() instanceof Picture.Clear picture ? compared(cluster, seen, picture) : seen;
+        return seen.health() instanceof ClusterHealth.Clear health ? compared(cluster, seen, health) : seen;
     }
 
-    private ClusterState compared(Desk.Watched cluster, ClusterState seen, Picture.Clear picture)
+    private ClusterState compared(Desk.Watched cluster, ClusterState seen, ClusterHealth.Clear health)
             throws InterruptedException {
-        var members = MemberData.of(seen, picture);
+        var members = MemberData.of(seen, health);
         // While the alarm is raised etcd takes no writes, so nobody waits for a hash.
-        if (!picture.isCorrupt()) {
-            if (picture.isAll(Generation.V2)) {
+        if (!health.isCorrupt()) {
+            if (health.isAll(Generation.V2)) {
                 return without(seen, members, "the keys of etcd 2 are only read at the end of a plan");
             }
             var most = members.stream().mapToLong(MemberData::bytes).max().orElse(0);
@@ -61,7 +61,7 @@ final class HealthLooks {
             }
         }
         var hashed = new Hashes(cluster.etcd(), clock).in(seen);
-        if (DataComparison.of(hashed, picture) instanceof DataComparison.Equal) {
+        if (DataComparison.of(hashed, health) instanceof DataComparison.Equal) {
             known.put(seen.name(), new Known(hashed.hashes(), clock.elapsed()));
         }
         return hashed;

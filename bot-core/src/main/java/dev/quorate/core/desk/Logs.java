@@ -1,9 +1,9 @@
 package dev.quorate.core.desk;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import java.time.Duration;
@@ -20,11 +20,11 @@ record Logs(HostPort hosts) {
 
     /// The same look, with the ends of all logs that nobody writes.
     ClusterState in(ClusterState seen) throws InterruptedException {
-        if (seen.picture() instanceof Picture.Blind
+        if (seen.health() instanceof ClusterHealth.Blind
                 || seen.hosts().stream().noneMatch(host -> stopped(host).isPresent())) {
             return seen;
         }
-        var isLost = seen.picture() instanceof Picture.NoQuorum;
+        var isLost = seen.health() instanceof ClusterHealth.NoQuorum;
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var views = new ArrayList<Future<HostView>>();
             seen.hosts().forEach(host -> views.add(threads.submit(() -> isLost ? withEnd(host) : withEndIfRead(host))));

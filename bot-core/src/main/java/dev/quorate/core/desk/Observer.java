@@ -1,11 +1,11 @@
 package dev.quorate.core.desk;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -93,10 +93,11 @@ final class Observer {
     }
 
     private boolean mayPass(ClusterState seen, int looks, Duration elected) {
-        return switch (seen.picture()) {
-            case Picture.Blind _ -> looks < LOOKS;
-            case Picture.NoQuorum _ -> seen.mayBeElecting() && clock.elapsed().compareTo(elected) < 0;
-            case Picture.Clear _ -> false;
+        return switch (seen.health()) {
+            case ClusterHealth.Blind _ -> looks < LOOKS;
+            case ClusterHealth.NoQuorum _ ->
+                seen.mayBeElecting() && clock.elapsed().compareTo(elected) < 0;
+            case ClusterHealth.Clear _ -> false;
         };
     }
 

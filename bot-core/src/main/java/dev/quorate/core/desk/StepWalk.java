@@ -1,9 +1,9 @@
 package dev.quorate.core.desk;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.notice.Leavings;
 import dev.quorate.core.plan.Plan;
@@ -295,7 +295,7 @@ final class StepWalk implements AutoCloseable {
                 .count();
         var sources = seen.endpoints().size() + " endpoints and " + visited + (visited == 1 ? " host" : " hosts");
         var evidence = new Evidence(seen.at(), sources, looks.age());
-        var quorum = seen.picture() instanceof Picture.Clear clear ? clear.quorum() : new Quorum(0, 0);
+        var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : new Quorum(0, 0);
         return go(new RunEvent.Verified(mark, words, evidence, seen.fingerprint(), quorum, already));
     }
 

@@ -1,11 +1,11 @@
 package dev.quorate.core.desk;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.port.LogRead;
 import java.time.Duration;
@@ -41,7 +41,7 @@ record StoredData(Desk.Watched cluster) {
                         .flatMap(data -> cluster.hosts().readLogInUse(host.address(), data.path(), READING)
                                         instanceof LogRead.Read(var end, var database)
                                 ? Optional.of(data.with(
-                                        Optional.of(end).filter(_ -> seen.picture() instanceof Picture.Clear),
+                                        Optional.of(end).filter(_ -> seen.health() instanceof ClusterHealth.Clear),
                                         database))
                                 : Optional.empty())
                         .map(facts::with))
@@ -75,7 +75,7 @@ record StoredData(Desk.Watched cluster) {
     }
 
     private DatabaseEnd compared(DatabaseEnd stored, StoredChange newest, ClusterState seen) {
-        return seen.picture() instanceof Picture.Clear picture && newest.revision() <= picture.revision()
+        return seen.health() instanceof ClusterHealth.Clear health && newest.revision() <= health.revision()
                 ? seen.answered().stream()
                         .filter(view -> view.reading() instanceof EndpointView.Current)
                         .findFirst()

@@ -1,9 +1,9 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Sighting;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +15,12 @@ final class DataText {
     private DataText() {}
 
     /// Whether the cluster has lost revisions, or a member that is down or thrown out holds more than it does.
-    static boolean isMissing(ClusterState seen, Picture.Clear clear) {
+    static boolean isMissing(ClusterState seen, ClusterHealth.Clear clear) {
         var copies = new Copies(seen, clear);
         return copies.lost().isPresent() || !copies.unique().isEmpty();
     }
 
-    static List<String> of(ClusterState seen, Picture.Clear clear) {
+    static List<String> of(ClusterState seen, ClusterHealth.Clear clear) {
         var copies = new Copies(seen, clear);
         var lines = new ArrayList<String>();
         copies.lost().ifPresent(then -> lines.add("  DATA     " + lost(copies, then)));

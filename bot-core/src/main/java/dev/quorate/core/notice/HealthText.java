@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Diagnosis;
@@ -9,7 +10,6 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.FreeingSpace;
@@ -35,7 +35,7 @@ public final class HealthText {
     /// Whether every voter is healthy, all hold the same data as far as it was compared, nothing is alarmed and nothing
     /// unfinished lies about.
     public static boolean isHealthy(ClusterState seen) {
-        return seen.picture() instanceof Picture.Clear clear
+        return seen.health() instanceof ClusterHealth.Clear clear
                 && clear.quorum().healthy() == clear.quorum().voters()
                 && clear.alarms().isEmpty()
                 && !(DataComparison.of(seen, clear) instanceof DataComparison.Different)
@@ -47,11 +47,11 @@ public final class HealthText {
 
     /// Most of those whom the configuration names are no members, as after a recovery that was given up half way: what
     /// is left agrees with itself.
-    private static boolean isReduced(ClusterState seen, Picture.Clear clear) {
+    private static boolean isReduced(ClusterState seen, ClusterHealth.Clear clear) {
         return 2 * clear.voters().size() < seen.endpoints().size();
     }
 
-    private static String alone(ClusterState seen, Picture.Clear clear) {
+    private static String alone(ClusterState seen, ClusterHealth.Clear clear) {
         var voters = clear.voters();
         return "my configuration has " + seen.endpoints().size() + " endpoints, and "
                 + (voters.size() == 1 ? "1 voter is" : voters.size() + " voters are") + " left: losing "
@@ -63,8 +63,8 @@ public final class HealthText {
     public static String of(ClusterState seen) {
         var lines = new ArrayList<String>();
         lines.add(headline(seen));
-        switch (seen.picture()) {
-            case Picture.Clear clear -> {
+        switch (seen.health()) {
+            case ClusterHealth.Clear clear -> {
                 clear.members().forEach(member -> lines.add("  " + verdict(clear, member)));
                 clear.alarms().forEach(alarm -> lines.add("  ALARM    " + alarm.kind() + " on " + alarm.member()));
                 if (isReduced(seen, clear)) {
@@ -81,12 +81,12 @@ public final class HealthText {
                     lines.add("  v2 API   " + V2_HEALTH);
                 }
             }
-            case Picture.NoQuorum(var findings) -> {
+            case ClusterHealth.NoQuorum(var findings) -> {
                 findings.forEach(finding -> lines.add("  " + finding));
                 lines.addAll(DataText.withoutQuorum(seen));
                 lines.add("  NEXT     " + WAY_BACK);
             }
-            case Picture.Blind(var reasons) -> reasons.forEach(reason -> lines.add("  " + reason));
+            case ClusterHealth.Blind(var reasons) -> reasons.forEach(reason -> lines.add("  " + reason));
         }
         seen.hosts().forEach(host -> lines.add("  " + host(host)));
         causes(seen).forEach(cause -> lines.add("  CAUSE    " + cause));
@@ -96,16 +96,16 @@ public final class HealthText {
 
     /// One line: the verdict on the whole, with its arithmetic and its time.
     public static String headline(ClusterState seen) {
-        var verdict = switch (seen.picture()) {
-            case Picture.Clear clear ->
+        var verdict = switch (seen.health()) {
+            case ClusterHealth.Clear clear ->
                 word(seen, clear) + ": " + clear.quorum().words() + ", revision " + clear.revision();
-            case Picture.NoQuorum _ -> "without quorum, as far as I see";
-            case Picture.Blind _ -> "not to be judged: what I see contradicts itself or is hidden";
+            case ClusterHealth.NoQuorum _ -> "without quorum, as far as I see";
+            case ClusterHealth.Blind _ -> "not to be judged: what I see contradicts itself or is hidden";
         };
         return seen.name() + " is " + verdict + ", observed " + CardText.clock(seen.at());
     }
 
-    private static String word(ClusterState seen, Picture.Clear clear) {
+    private static String word(ClusterState seen, ClusterHealth.Clear clear) {
         if (isHealthy(seen)) {
             return "healthy";
         }
@@ -124,7 +124,7 @@ public final class HealthText {
     }
 
     /// What can happen without anybody changing anything.
-    private static List<String> versions(Picture.Clear clear) {
+    private static List<String> versions(ClusterHealth.Clear clear) {
         return clear.versions().stream()
                 .distinct()
                 .sorted()
@@ -133,7 +133,7 @@ public final class HealthText {
                 .toList();
     }
 
-    private static List<String> data(Picture.Clear clear, DataComparison comparison) {
+    private static List<String> data(ClusterHealth.Clear clear, DataComparison comparison) {
         return switch (comparison) {
             case DataComparison.Equal equal
             when clear.isCorrupt() && equal.unhashed().isEmpty() ->
@@ -148,7 +148,7 @@ public final class HealthText {
     }
 
     public static String members(ClusterState seen) {
-        return seen.picture() instanceof Picture.Clear clear
+        return seen.health() instanceof ClusterHealth.Clear clear
                 ? "members of " + seen.name() + " (cluster " + clear.id() + "), observed " + CardText.clock(seen.at())
                         + "\n"
                         + String.join(
@@ -166,13 +166,14 @@ public final class HealthText {
                 : of(seen);
     }
 
-    private static String verdict(Picture.Clear clear, Member member) {
+    private static String verdict(ClusterHealth.Clear clear, Member member) {
         var role = (member.learner() ? "learner" : "voter") + (member.id().equals(clear.leader()) ? ", leader" : "");
         return switch (clear.health().get(member.id())) {
-            case Picture.Healthy(var evidence, var version, var applied) ->
+            case ClusterHealth.Healthy(var evidence, var version, var applied) ->
                 "healthy  " + member.where() + " (" + member.id() + ", " + role + "), etcd " + version + ", applied "
                         + applied + ", " + evidence.line();
-            case Picture.Down(var why) -> "DOWN     " + member.where() + " (" + member.id() + ", " + role + "): " + why;
+            case ClusterHealth.Down(var why) ->
+                "DOWN     " + member.where() + " (" + member.id() + ", " + role + "): " + why;
             case null -> "DOWN     " + member.where() + " (" + member.id() + "): not looked at";
         };
     }
@@ -207,7 +208,8 @@ public final class HealthText {
     }
 
     private static String next(ClusterState seen, Address host) {
-        return (seen.picture() instanceof Picture.Clear ? "`replace member " : "`recover cluster from ") + host + "`";
+        return (seen.health() instanceof ClusterHealth.Clear ? "`replace member " : "`recover cluster from ") + host
+                + "`";
     }
 
     private static boolean isUp(ClusterState seen, HostView.Reached host, HostView.UnitFacts unit) {

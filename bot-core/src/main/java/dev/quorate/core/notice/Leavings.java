@@ -1,8 +1,8 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.Progress;
 import java.util.Locale;
@@ -102,7 +102,7 @@ public final class Leavings {
 
     /// What lies on hosts and not in the cluster, in whole sentences with a space before each.
     public static String ofData(ClusterState seen) {
-        return seen.picture() instanceof Picture.Clear picture ? ofData(new Copies(seen, picture)) : "";
+        return seen.health() instanceof ClusterHealth.Clear health ? ofData(new Copies(seen, health)) : "";
     }
 
     private static String ofData(Copies copies) {

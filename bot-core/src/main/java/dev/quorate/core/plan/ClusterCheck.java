@@ -1,11 +1,11 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.VersionEffect;
 import java.time.Instant;
@@ -24,8 +24,8 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.member(member)
-                            .map(found -> picture.health().get(found.id()) instanceof Picture.Down(var why)
+                    health -> health.member(member)
+                            .map(found -> health.health().get(found.id()) instanceof ClusterHealth.Down(var why)
                                     ? Verdict.holds("member " + member + " is down: " + why)
                                     : Verdict.never("member " + member + " answers again"))
                             .orElse(Verdict.never("member " + member + " is not in the list any more")));
@@ -61,9 +61,9 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.leader().equals(member)
+                    health -> health.leader().equals(member)
                             ? Verdict.holds("member " + member + " leads")
-                            : Verdict.not("the leader is " + picture.leader()));
+                            : Verdict.not("the leader is " + health.leader()));
         }
     }
 
@@ -78,9 +78,9 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.leader().isNobody() || picture.leader().equals(member)
-                            ? Verdict.not("the leader is " + picture.leader())
-                            : Verdict.holds("member " + picture.leader() + " leads"));
+                    health -> health.leader().isNobody() || health.leader().equals(member)
+                            ? Verdict.not("the leader is " + health.leader())
+                            : Verdict.holds("member " + health.leader() + " leads"));
         }
     }
 
@@ -94,9 +94,9 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.member(member).isEmpty()
+                    health -> health.member(member).isEmpty()
                             ? Verdict.holds(
-                                    "the list has " + picture.members().size() + " members, " + member + " is not one")
+                                    "the list has " + health.members().size() + " members, " + member + " is not one")
                             : Verdict.not("member " + member + " is in the list"));
         }
     }
@@ -112,7 +112,7 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.withPeerUrl(peerUrl)
+                    health -> health.withPeerUrl(peerUrl)
                             .filter(member -> member.learner() == learner)
                             .map(member ->
                                     Verdict.holds(role() + " " + member.id() + " at " + peerUrl + " is in the list"))
@@ -135,7 +135,7 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return seen.picture() instanceof Picture.NoQuorum
+            return seen.health() instanceof ClusterHealth.NoQuorum
                     ? byItsOwnList(seen)
                     : new Joined(peerUrl, false).on(seen);
         }
@@ -162,7 +162,7 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.withPeerUrl(peerUrl)
+                    health -> health.withPeerUrl(peerUrl)
                             .map(member -> Verdict.not("member " + member.id() + " has it"))
                             .orElse(Verdict.holds("nobody in the list has " + peerUrl)));
         }
@@ -179,13 +179,13 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.withPeerUrl(peerUrl)
-                            .map(member -> answers(seen, picture, member))
+                    health -> health.withPeerUrl(peerUrl)
+                            .map(member -> answers(seen, health, member))
                             .orElse(Verdict.never("no member at " + peerUrl + " is in the list")));
         }
 
-        private Verdict answers(ClusterState seen, Picture.Clear picture, Member member) {
-            if (picture.health().get(member.id()) instanceof Picture.Healthy(var evidence, var version, _)) {
+        private Verdict answers(ClusterState seen, ClusterHealth.Clear health, Member member) {
+            if (health.health().get(member.id()) instanceof ClusterHealth.Healthy(var evidence, var version, _)) {
                 return Verdict.holds("member " + member.id() + " answers, etcd " + version + ", " + evidence.line());
             }
             var stranger = seen.answered().stream()
@@ -215,9 +215,9 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(seen, picture -> {
-                var learner = picture.withPeerUrl(peerUrl).flatMap(member -> seen.answeringAs(member.id()));
-                var leader = seen.answeringAs(picture.leader());
+            return Looking.clearly(seen, health -> {
+                var learner = health.withPeerUrl(peerUrl).flatMap(member -> seen.answeringAs(member.id()));
+                var leader = seen.answeringAs(health.leader());
                 if (learner.isEmpty() || leader.isEmpty()) {
                     return Verdict.not("the learner or the leader does not answer");
                 }
@@ -242,21 +242,21 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(seen, picture -> {
-                var quorum = picture.quorum();
-                if (quorum.voters() != voters || picture.members().size() != voters) {
-                    return Verdict.not("the list has " + picture.members());
+            return Looking.clearly(seen, health -> {
+                var quorum = health.quorum();
+                if (quorum.voters() != voters || health.members().size() != voters) {
+                    return Verdict.not("the list has " + health.members());
                 }
                 if (quorum.healthy() < voters) {
                     return Verdict.not(quorum.words());
                 }
-                if (!picture.alarms().isEmpty()) {
-                    return Verdict.not("alarms are raised: " + picture.alarms());
+                if (!health.alarms().isEmpty()) {
+                    return Verdict.not("alarms are raised: " + health.alarms());
                 }
-                return picture.revision() >= revision
+                return health.revision() >= revision
                         ? Verdict.holds(
-                                quorum.words() + ", revision " + picture.revision() + ", leader " + picture.leader())
-                        : Verdict.never("revision " + picture.revision() + " is lower than " + revision + " was");
+                                quorum.words() + ", revision " + health.revision() + ", leader " + health.leader())
+                        : Verdict.never("revision " + health.revision() + " is lower than " + revision + " was");
             });
         }
     }
@@ -272,18 +272,18 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.members().size() == 1
-                                    && picture.members().getFirst().id().equals(member)
-                                    && picture.quorum().healthy() == 1
-                            ? Verdict.holds("member " + member + " of cluster " + picture.id()
-                                    + " is the only one and healthy, revision " + picture.revision())
-                            : Verdict.not(picture.quorum().words() + ", members "
-                                    + picture.members().stream().map(Member::id).toList() + leftover(picture)));
+                    health -> health.members().size() == 1
+                                    && health.members().getFirst().id().equals(member)
+                                    && health.quorum().healthy() == 1
+                            ? Verdict.holds("member " + member + " of cluster " + health.id()
+                                    + " is the only one and healthy, revision " + health.revision())
+                            : Verdict.not(health.quorum().words() + ", members "
+                                    + health.members().stream().map(Member::id).toList() + leftover(health)));
         }
 
         /// The lone voter can remove it.
-        private static String leftover(Picture.Clear picture) {
-            return picture.members().stream()
+        private static String leftover(ClusterHealth.Clear health) {
+            return health.members().stream()
                     .filter(Member::learner)
                     .findFirst()
                     .map(learner -> "; etcd has kept a learner (" + VersionEffect.LONE_START_KEEPS_LEARNER.source()
@@ -303,10 +303,10 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.quorum().healthy() >= atLeast
-                                    && picture.quorum().holds()
-                            ? Verdict.holds(picture.quorum().words() + ", revision " + picture.revision())
-                            : Verdict.not(picture.quorum().words()));
+                    health -> health.quorum().healthy() >= atLeast
+                                    && health.quorum().holds()
+                            ? Verdict.holds(health.quorum().words() + ", revision " + health.revision())
+                            : Verdict.not(health.quorum().words()));
         }
     }
 
@@ -337,7 +337,7 @@ public sealed interface ClusterCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(
                     seen,
-                    picture -> picture.member(member)
+                    health -> health.member(member)
                             .map(found -> found.peerUrls().equals(List.of(peerUrl))
                                     ? Verdict.holds("member " + member + " has the peer URL " + peerUrl)
                                     : Verdict.not("its peer URLs are " + found.peerUrls()))

@@ -1,11 +1,11 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,10 +14,10 @@ import java.util.Optional;
 
 /// What a person types when a database has reached its quota and etcd refuses writes: forget old revisions, give the
 /// space back member by member, the leader last, and take the alarm away.
-public record FreeingSpace(ClusterState seen, Picture.Clear picture) {
+public record FreeingSpace(ClusterState seen, ClusterHealth.Clear health) {
     /// Where this alarm is raised.
     public static Optional<FreeingSpace> in(ClusterState seen) {
-        return seen.picture() instanceof Picture.Clear clear
+        return seen.health() instanceof ClusterHealth.Clear clear
                         && clear.alarms().stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE)
                         && !endpoints(seen, clear).isEmpty()
                 ? Optional.of(new FreeingSpace(seen, clear))
@@ -40,23 +40,23 @@ public record FreeingSpace(ClusterState seen, Picture.Clear picture) {
     }
 
     private String place() {
-        return endpoints(seen, picture).getFirst().host();
+        return endpoints(seen, health).getFirst().host();
     }
 
     /// Compaction is waited for: what it has not removed yet would stay in the file. A large file takes longer than
     /// the 5 s that etcdctl waits.
     private List<String> commands() {
-        var endpoints = endpoints(seen, picture);
+        var endpoints = endpoints(seen, health);
         var first = endpoints.getFirst();
         var commands = new ArrayList<String>();
-        commands.add(line(first, "--command-timeout=10m compaction --physical " + picture.revision()));
+        commands.add(line(first, "--command-timeout=10m compaction --physical " + health.revision()));
         endpoints.forEach(endpoint -> commands.add(line(endpoint, "--command-timeout=10m defrag")));
         commands.add(line(first, "alarm disarm"));
         return commands;
     }
 
     private String line(Url endpoint, String words) {
-        var old = picture.versions().stream().anyMatch(version -> !version.isAtLeast(3, 4, 0));
+        var old = health.versions().stream().anyMatch(version -> !version.isAtLeast(3, 4, 0));
         return "`" + (old ? "ETCDCTL_API=3 " : "") + "etcdctl --endpoints=" + endpoint + credentials(endpoint) + " "
                 + words + "`";
     }
@@ -80,10 +80,10 @@ public record FreeingSpace(ClusterState seen, Picture.Clear picture) {
     }
 
     /// Of all who answer, the leader last: while a member is at it, it may lose the lead.
-    private static List<Url> endpoints(ClusterState seen, Picture.Clear picture) {
-        return picture.members().stream()
-                .filter(picture::healthy)
-                .sorted(Comparator.comparing((Member member) -> member.id().equals(picture.leader())))
+    private static List<Url> endpoints(ClusterState seen, ClusterHealth.Clear health) {
+        return health.members().stream()
+                .filter(health::healthy)
+                .sorted(Comparator.comparing((Member member) -> member.id().equals(health.leader())))
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
                 .map(EndpointView.Answered::endpoint)
                 .toList();

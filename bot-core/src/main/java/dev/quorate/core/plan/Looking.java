@@ -1,9 +1,9 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import java.util.function.Function;
 
 /// How a check asks a look: about the picture, a unit, a data directory; with the reason where that was not
@@ -11,12 +11,12 @@ import java.util.function.Function;
 final class Looking {
     private Looking() {}
 
-    static Verdict clearly(ClusterState seen, Function<Picture.Clear, Verdict> question) {
-        return switch (seen.picture()) {
-            case Picture.Clear clear -> question.apply(clear);
-            case Picture.NoQuorum(var findings) ->
+    static Verdict clearly(ClusterState seen, Function<ClusterHealth.Clear, Verdict> question) {
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear -> question.apply(clear);
+            case ClusterHealth.NoQuorum(var findings) ->
                 Verdict.not("no endpoint can read from a quorum (" + String.join("; ", findings) + ")");
-            case Picture.Blind(var reasons) -> Verdict.not(String.join(" ", reasons));
+            case ClusterHealth.Blind(var reasons) -> Verdict.not(String.join(" ", reasons));
         };
     }
 

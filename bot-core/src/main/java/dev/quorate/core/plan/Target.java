@@ -1,9 +1,9 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -26,13 +26,13 @@ public record Target(String word) {
 
     /// Everybody that the word fits, by any of the four readings. `hostNames` as the hosts report them
     /// themselves.
-    public Meaning in(Picture.Clear picture, Map<Address, String> hostNames) {
-        var fits = picture.members().stream()
+    public Meaning in(ClusterHealth.Clear health, Map<Address, String> hostNames) {
+        var fits = health.members().stream()
                 .filter(member -> isNamed(member, hostNames))
                 .toList();
         return switch (fits.size()) {
             case 1 -> new One(fits.getFirst());
-            case 0 -> new None(nobody(picture));
+            case 0 -> new None(nobody(health));
             default -> new None(several(fits));
         };
     }
@@ -48,12 +48,12 @@ public record Target(String word) {
                         .isPresent();
     }
 
-    private Refusal nobody(Picture.Clear picture) {
+    private Refusal nobody(ClusterHealth.Clear health) {
         return new Refusal(
                 "I planned nothing for `" + word + "`.",
                 "No member has that address, host name, name or hex id"
                         + (looksHalf() ? "; it looks like half an address" : "") + ". The members are "
-                        + list(picture.members()) + ".",
+                        + list(health.members()) + ".",
                 "Ask `members` and use one of these, in full.");
     }
 

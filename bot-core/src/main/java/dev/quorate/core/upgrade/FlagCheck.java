@@ -1,10 +1,10 @@
 package dev.quorate.core.upgrade;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.VersionEffect;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The settings of etcd that the new version no longer knows, on the hosts that let us look.
-record FlagCheck(ClusterState seen, Picture.Clear now, Release to) {
+record FlagCheck(ClusterState seen, ClusterHealth.Clear now, Release to) {
     private static final String VARIABLE = "ETCD_";
 
     List<String> steps() {

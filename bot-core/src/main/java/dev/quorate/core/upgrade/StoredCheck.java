@@ -1,8 +1,8 @@
 package dev.quorate.core.upgrade;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.VersionEffect;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// The members as the databases have them, against those that the cluster has. A member that starts tells its record
 /// anew to all, and those that run 3.5.20 or later put it in the place of the old one. From 3.5.26 on it also takes
 /// removed members out of its own database.
-record StoredCheck(Picture.Clear now, Release to, Map<MemberId, StoredMembers> stored) {
+record StoredCheck(ClusterHealth.Clear now, Release to, Map<MemberId, StoredMembers> stored) {
     /// - `restarting`: who is restarted anyway before these steps
     List<String> steps(List<Member> restarting) {
         var marked = new TreeSet<Member>();

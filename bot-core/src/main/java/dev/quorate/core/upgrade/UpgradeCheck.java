@@ -1,12 +1,12 @@
 package dev.quorate.core.upgrade;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
@@ -30,10 +30,13 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
 
     /// The members whose databases decide: from 3.6 on etcd believes what 3.5 only wrote down.
     public static List<Member> toRead(ClusterState seen, Release to) {
-        return seen.picture() instanceof Picture.Clear now && refusal(now, to).isEmpty() ? toRead(now, to) : List.of();
+        return seen.health() instanceof ClusterHealth.Clear now
+                        && refusal(now, to).isEmpty()
+                ? toRead(now, to)
+                : List.of();
     }
 
-    static List<Member> toRead(Picture.Clear now, Release to) {
+    static List<Member> toRead(ClusterHealth.Clear now, Release to) {
         return to.major() == 3 && to.minor() == 6
                 ? now.members().stream()
                         .filter(member -> isOld(now, member, to))
@@ -42,19 +45,19 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
     }
 
     public Answer answer() {
-        return switch (seen.picture()) {
-            case Picture.Blind(var reasons) ->
+        return switch (seen.health()) {
+            case ClusterHealth.Blind(var reasons) ->
                 no(
                         "What I see contradicts itself or is hidden from me: " + String.join(" ", reasons),
                         "`health` shows what I see. Make the endpoints agree, then ask again.");
-            case Picture.NoQuorum _ ->
+            case ClusterHealth.NoQuorum _ ->
                 no("No endpoint can read from a quorum.", "`health` says how to get it back. Then ask again.");
-            case Picture.Clear now ->
+            case ClusterHealth.Clear now ->
                 refusal(now, to).<Answer>map(Answer.No::new).orElseGet(() -> answer(now));
         };
     }
 
-    private Answer answer(Picture.Clear now) {
+    private Answer answer(ClusterHealth.Clear now) {
         if (!now.versions().isEmpty() && now.versions().stream().allMatch(to::isReachedBy)) {
             return new Answer.Reached(versions(now));
         }
@@ -74,7 +77,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         return steps.isEmpty() ? ready(now, flags) : new Answer.NotYet(steps, flags.unseen());
     }
 
-    private static Optional<Refusal> refusal(Picture.Clear now, Release to) {
+    private static Optional<Refusal> refusal(ClusterHealth.Clear now, Release to) {
         var runs = now.versions().stream().min(Version::compareTo);
         if (runs.isEmpty()) {
             return Optional.of(refused(to, "No member is healthy.", "`health` says why. Then ask again."));
@@ -133,7 +136,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
     }
 
     /// During an upgrade one member at a time is away.
-    private static List<String> away(Picture.Clear now) {
+    private static List<String> away(ClusterHealth.Clear now) {
         return now.members().stream()
                 .filter(member -> !now.healthy(member))
                 .map(member ->
@@ -142,7 +145,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .toList();
     }
 
-    private static List<String> alarms(Picture.Clear now) {
+    private static List<String> alarms(ClusterHealth.Clear now) {
         return now.alarms().stream()
                 .map(Alarm::kind)
                 .distinct()
@@ -154,7 +157,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .toList();
     }
 
-    private static List<String> learners(Picture.Clear now) {
+    private static List<String> learners(ClusterHealth.Clear now) {
         return now.learners().stream()
                 .map(member -> "Give the learner " + member.where() + " a vote, or remove it: `promote member "
                         + member.where() + "` or `remove member " + member.id() + "`.")
@@ -162,7 +165,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
     }
 
     /// Who runs a release from which this upgrade goes wrong.
-    private List<Member> tooOld(Picture.Clear now) {
+    private List<Member> tooOld(ClusterHealth.Clear now) {
         return now.members().stream()
                 .filter(member -> isOld(now, member, to))
                 .filter(member ->
@@ -170,7 +173,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .toList();
     }
 
-    private List<String> newest(Picture.Clear now, List<Member> tooOld) {
+    private List<String> newest(ClusterHealth.Clear now, List<Member> tooOld) {
         if (tooOld.isEmpty()) {
             return List.of();
         }
@@ -216,7 +219,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .toList();
     }
 
-    private Answer ready(Picture.Clear now, FlagCheck flags) {
+    private Answer ready(ClusterHealth.Clear now, FlagCheck flags) {
         return new Answer.Ready(
                 now.members().size() + " members run " + versions(now) + ", all healthy, no alarm, no learner"
                         + (stored.isEmpty() ? "" : ", and their databases name the same members"),
@@ -224,7 +227,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 flags.unseen());
     }
 
-    private List<String> next(Picture.Clear now) {
+    private List<String> next(ClusterHealth.Clear now) {
         var next = new ArrayList<String>();
         if (now.versions().stream().noneMatch(to::isLineOf)) {
             next.add("Save a snapshot first: there is no plain way back once all members run " + to.line() + ".");
@@ -243,7 +246,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         return next;
     }
 
-    private static String versions(Picture.Clear now) {
+    private static String versions(ClusterHealth.Clear now) {
         return now.versions().stream()
                 .distinct()
                 .sorted()
@@ -251,12 +254,12 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .collect(Collectors.joining(" and "));
     }
 
-    static boolean isOld(Picture.Clear now, Member member, Release to) {
+    static boolean isOld(ClusterHealth.Clear now, Member member, Release to) {
         return now.healthy(member) && !to.isLineOf(version(now, member));
     }
 
-    static Version version(Picture.Clear now, Member member) {
-        return now.health().get(member.id()) instanceof Picture.Healthy(_, var version, _)
+    static Version version(ClusterHealth.Clear now, Member member) {
+        return now.health().get(member.id()) instanceof ClusterHealth.Healthy(_, var version, _)
                 ? version
                 : new Version(0, 0, 0);
     }

@@ -119,7 +119,7 @@ class DataComparisonTest {
 
     private static DataComparison compared(Scene scene, Map<MemberId, DataHash> hashes) {
         var seen = scene.state().with(hashes);
-        return DataComparison.of(seen, (Picture.Clear) seen.picture());
+        return DataComparison.of(seen, (ClusterHealth.Clear) seen.health());
     }
 
     private static Map<MemberId, DataHash> hashes(DataHash... hashes) {

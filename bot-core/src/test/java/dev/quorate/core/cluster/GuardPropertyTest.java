@@ -24,15 +24,15 @@ class GuardPropertyTest {
     private static final Url OURS = Scene.peer(World.OURS);
     private static final Evidence EVIDENCE = new Evidence(Scene.AT, "here", Duration.ZERO);
     private static final List<Alarm.Kind> ALARMS = List.of(Alarm.Kind.values());
-    private static final Picture.Health DOWN = new Picture.Down("connection refused");
+    private static final ClusterHealth.Health DOWN = new ClusterHealth.Down("connection refused");
 
     /// Made once: there are millions of them in these states. By whether it is a learner, whether it has a
     /// name, number.
     private static final List<List<List<Member>>> MEMBERS = List.of(
             List.of(members(false, ""), members(false, "node")), List.of(members(true, ""), members(true, "node")));
 
-    private static final List<Picture.Health> HEALTHY = World.Release.ALL.stream()
-            .<Picture.Health>map(release -> new Picture.Healthy(EVIDENCE, release.version(), 50))
+    private static final List<ClusterHealth.Health> HEALTHY = World.Release.ALL.stream()
+            .<ClusterHealth.Health>map(release -> new ClusterHealth.Healthy(EVIDENCE, release.version(), 50))
             .toList();
 
     private static List<Member> members(boolean learner, String name) {
@@ -48,10 +48,10 @@ class GuardPropertyTest {
         for (var state = 0; state < STATES; state++) {
             var world = world(random);
             var change = change(world, random);
-            var picture = picture(world);
-            var objection = Guard.objection(change, picture, OURS);
+            var health = health(world);
+            var objection = Guard.objection(change, health, OURS);
             var danger = world.danger(change);
-            var predicted = ServerVerdict.predicted(change, picture);
+            var predicted = ServerVerdict.predicted(change, health);
             if (objection.isPresent() != danger.isPresent() || predicted.isEmpty() != world.etcdTakes(change)) {
                 throw new AssertionError("seed " + SEED + ", state " + state + ": " + change + " in " + world
                         + "; guard: " + objection + ", oracle: " + danger + "; predicted: " + predicted
@@ -177,9 +177,9 @@ class GuardPropertyTest {
         return Integer.numberOfTrailingZeros(rest);
     }
 
-    private static Picture.Clear picture(World world) {
+    private static ClusterHealth.Clear health(World world) {
         var members = new ArrayList<Member>();
-        var health = new TreeMap<MemberId, Picture.Health>();
+        var health = new TreeMap<MemberId, ClusterHealth.Health>();
         for (var number = 1; number < World.NUMBERS; number++) {
             var learner = World.has(world.learners(), number);
             if (learner || World.has(world.voters(), number)) {
@@ -190,7 +190,7 @@ class GuardPropertyTest {
             }
         }
         var leader = Optional.of(world.leader()).filter(number -> number > 0).map(Scene::id);
-        return new Picture.Clear(
+        return new ClusterHealth.Clear(
                 Scene.CLUSTER,
                 members,
                 leader.orElse(MemberId.NOBODY),
@@ -202,7 +202,7 @@ class GuardPropertyTest {
                 health);
     }
 
-    private static Picture.Health health(World world, int number) {
+    private static ClusterHealth.Health health(World world, int number) {
         return World.has(world.healthy(), number)
                 ? HEALTHY.get(World.Release.ALL.indexOf(world.releases().get(number)))
                 : DOWN;

@@ -19,9 +19,9 @@ class GuardTest {
     private static final Url NEW = Scene.peer(8);
 
     /// Drawn without a look, for a look cannot see the rows without quorum.
-    static Picture.Clear picture(int voters, int healthy, String version) {
+    static ClusterHealth.Clear health(int voters, int healthy, String version) {
         var members = new ArrayList<Member>();
-        var health = new TreeMap<MemberId, Picture.Health>();
+        var health = new TreeMap<MemberId, ClusterHealth.Health>();
         for (var number = 1; number <= voters; number++) {
             var id = Scene.id(number);
             members.add(
@@ -29,22 +29,22 @@ class GuardTest {
             health.put(
                     id,
                     number <= healthy
-                            ? new Picture.Healthy(
+                            ? new ClusterHealth.Healthy(
                                     new Evidence(Scene.AT, "here", Duration.ZERO),
                                     Version.parse(version).orElseThrow(),
                                     50)
-                            : new Picture.Down("connection refused"));
+                            : new ClusterHealth.Down("connection refused"));
         }
-        return new Picture.Clear(Scene.CLUSTER, members, Scene.id(1), 7, 41, List.of(), health);
+        return new ClusterHealth.Clear(Scene.CLUSTER, members, Scene.id(1), 7, 41, List.of(), health);
     }
 
-    private static String verdict(Change change, Picture.Clear now) {
+    private static String verdict(Change change, ClusterHealth.Clear now) {
         return Guard.objection(change, now, NEW).map(no -> no.reason().name()).orElse("ok");
     }
 
     @Test
     void the_last_voter_is_never_removed() {
-        assertThat(verdict(new Change.RemoveMember(Scene.id(1)), picture(1, 1, "3.4.23")))
+        assertThat(verdict(new Change.RemoveMember(Scene.id(1)), health(1, 1, "3.4.23")))
                 .isEqualTo("LOSES_QUORUM");
     }
 
@@ -60,13 +60,13 @@ class GuardTest {
         "5,3,LOSES_QUORUM"
     })
     void a_voter_is_added_only_where_the_old_ones_outvote_it(int voters, int healthy, String verdict) {
-        assertThat(verdict(new Change.AddVoter(NEW), picture(voters, healthy, "3.4.23")))
+        assertThat(verdict(new Change.AddVoter(NEW), health(voters, healthy, "3.4.23")))
                 .isEqualTo(verdict);
     }
 
     @Test
     void the_leader_is_neither_stopped_nor_removed_before_the_lead_has_moved() {
-        var now = picture(5, 5, "3.4.23");
+        var now = health(5, 5, "3.4.23");
         assertThat(verdict(new Change.Stop(Scene.id(1)), now)).isEqualTo("LEADER");
         assertThat(verdict(new Change.RemoveMember(Scene.id(1)), now)).isEqualTo("LEADER");
         assertThat(verdict(new Change.MoveLeader(Scene.id(1), Scene.id(2)), now))
@@ -75,20 +75,18 @@ class GuardTest {
 
     @Test
     void a_leader_of_etcd_2_whose_lead_nothing_moves_is_stopped_where_it_can_be_spared_and_never_removed() {
-        assertThat(verdict(new Change.Stop(Scene.id(1)), picture(3, 3, "2.3.8")))
-                .isEqualTo("ok");
-        assertThat(verdict(new Change.Stop(Scene.id(1)), picture(2, 2, "2.3.8")))
-                .isEqualTo("OUTAGE");
-        assertThat(verdict(new Change.RemoveMember(Scene.id(1)), picture(5, 5, "2.3.8")))
+        assertThat(verdict(new Change.Stop(Scene.id(1)), health(3, 3, "2.3.8"))).isEqualTo("ok");
+        assertThat(verdict(new Change.Stop(Scene.id(1)), health(2, 2, "2.3.8"))).isEqualTo("OUTAGE");
+        assertThat(verdict(new Change.RemoveMember(Scene.id(1)), health(5, 5, "2.3.8")))
                 .isEqualTo("LEADER");
     }
 
     @Test
     void etcd_2_takes_no_learner_and_asks_less_than_we_do() {
-        assertThat(verdict(new Change.AddLearner(NEW), picture(3, 3, "2.3.8"))).isEqualTo("ETCD_REFUSES");
-        assertThat(verdict(new Change.AddVoter(NEW), picture(3, 3, "2.3.8"))).isEqualTo("ok");
-        assertThat(verdict(new Change.AddVoter(NEW), picture(1, 1, "2.3.8"))).isEqualTo("LOSES_QUORUM");
-        assertThat(verdict(new Change.AddVoter(NEW), picture(3, 2, "2.3.8"))).isEqualTo("LOSES_QUORUM");
+        assertThat(verdict(new Change.AddLearner(NEW), health(3, 3, "2.3.8"))).isEqualTo("ETCD_REFUSES");
+        assertThat(verdict(new Change.AddVoter(NEW), health(3, 3, "2.3.8"))).isEqualTo("ok");
+        assertThat(verdict(new Change.AddVoter(NEW), health(1, 1, "2.3.8"))).isEqualTo("LOSES_QUORUM");
+        assertThat(verdict(new Change.AddVoter(NEW), health(3, 2, "2.3.8"))).isEqualTo("LOSES_QUORUM");
     }
 
     @Test
@@ -105,7 +103,7 @@ class GuardTest {
 
     @Test
     void the_lead_moves_to_a_healthy_voter_only() {
-        var now = picture(5, 4, "3.4.23");
+        var now = health(5, 4, "3.4.23");
         assertThat(verdict(new Change.MoveLeader(Scene.id(1), Scene.id(5)), now))
                 .isEqualTo("LEADER");
         assertThat(verdict(new Change.MoveLeader(Scene.id(1), Scene.id(77)), now))
@@ -114,8 +112,8 @@ class GuardTest {
 
     @Test
     void nothing_changes_while_nobody_leads() {
-        var all = picture(3, 3, "3.4.23");
-        var now = new Picture.Clear(
+        var all = health(3, 3, "3.4.23");
+        var now = new ClusterHealth.Clear(
                 all.id(), all.members(), MemberId.NOBODY, all.term(), all.revision(), all.alarms(), all.health());
         assertThat(verdict(new Change.AddLearner(NEW), now)).isEqualTo("NO_QUORUM");
     }
@@ -151,7 +149,7 @@ class GuardTest {
         var right = new DataHash.Hashed(41, 0, 1);
         var wrong = new DataHash.Hashed(41, 0, 2);
         var seen = scene.state().with(Map.of(Scene.id(1), right, Scene.id(2), right, Scene.id(3), wrong));
-        var now = (Picture.Clear) seen.picture();
+        var now = (ClusterHealth.Clear) seen.health();
         assertThat(verdict(new Change.RemoveMember(Scene.id(3)), now)).isEqualTo("ok");
         assertThat(verdict(new Change.RemoveMember(Scene.id(2)), now)).isEqualTo("ALARM");
         assertThat(verdict(new Change.AddLearner(NEW), now)).isEqualTo("ALARM");
@@ -249,7 +247,7 @@ class GuardTest {
 
     @Test
     void an_objection_is_a_whole_sentence_with_its_figures() {
-        assertThat(Guard.objection(new Change.RemoveMember(Scene.id(2)), picture(3, 2, "3.4.23"), NEW))
+        assertThat(Guard.objection(new Change.RemoveMember(Scene.id(2)), health(3, 2, "3.4.23"), NEW))
                 .isEqualTo(Optional.of(new Guard.Objection(
                         Guard.Reason.LOSES_QUORUM, "It would lose quorum: 2 voters, 1 healthy, quorum 2, 1 short.")));
     }
@@ -274,7 +272,7 @@ class GuardTest {
 
     @Test
     void what_changes_nothing_and_what_heals_is_never_objected_to() {
-        var lost = picture(3, 1, "3.4.23");
+        var lost = health(3, 1, "3.4.23");
         assertThat(verdict(new Change.None(), lost)).isEqualTo("ok");
         assertThat(verdict(new Change.Start(Scene.peer(3)), lost)).isEqualTo("ok");
     }

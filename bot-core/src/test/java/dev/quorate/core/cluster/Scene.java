@@ -195,8 +195,8 @@ public final class Scene {
     }
 
     /// For specs that know it is one.
-    public Picture.Clear clear() {
-        return (Picture.Clear) state().picture();
+    public ClusterHealth.Clear clear() {
+        return (ClusterHealth.Clear) state().health();
     }
 
     private EndpointView view(int number) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What etcd will answer, by its version and by who votes, answers and learns.
 class ServerVerdictTest {
-    private static boolean accepts(Change change, Picture.Clear now) {
+    private static boolean accepts(Change change, ClusterHealth.Clear now) {
         return ServerVerdict.predicted(change, now).isEmpty();
     }
 
@@ -23,7 +23,7 @@ class ServerVerdictTest {
     })
     void old_servers_want_every_voter_connected_and_new_ones_a_majority_with_the_newcomer(
             String version, int connected, int voters, boolean accepted) {
-        var now = GuardTest.picture(voters, connected, version);
+        var now = GuardTest.health(voters, connected, version);
         assertThat(accepts(new Change.AddLearner(Scene.peer(8)), now)).isEqualTo(accepted);
         assertThat(accepts(new Change.AddVoter(Scene.peer(8)), now)).isEqualTo(accepted);
     }
@@ -50,7 +50,7 @@ class ServerVerdictTest {
 
     @Test
     void a_learner_is_refused_by_what_knows_none_and_the_version_is_named() {
-        assertThat(ServerVerdict.predicted(new Change.AddLearner(Scene.peer(8)), GuardTest.picture(3, 3, "3.3.27")))
+        assertThat(ServerVerdict.predicted(new Change.AddLearner(Scene.peer(8)), GuardTest.health(3, 3, "3.3.27")))
                 .contains("etcd 3.3.27 has no learners.");
     }
 
@@ -76,7 +76,7 @@ class ServerVerdictTest {
     })
     void a_removal_is_weighed_without_the_member_that_goes(int voters, int active, String who, boolean accepted) {
         var id = Scene.id(who.equals("the dead one") ? voters : 1);
-        assertThat(accepts(new Change.RemoveMember(id), GuardTest.picture(voters, active, "3.4.23")))
+        assertThat(accepts(new Change.RemoveMember(id), GuardTest.health(voters, active, "3.4.23")))
                 .isEqualTo(accepted);
     }
 
@@ -89,7 +89,7 @@ class ServerVerdictTest {
 
     @Test
     void a_learner_may_always_be_removed_and_a_stranger_is_not_predicted() {
-        var now = GuardTest.picture(3, 2, "3.4.23");
+        var now = GuardTest.health(3, 2, "3.4.23");
         assertThat(accepts(new Change.RemoveMember(Scene.id(99)), now)).isTrue();
         assertThat(accepts(
                         new Change.RemoveMember(Scene.id(4)),

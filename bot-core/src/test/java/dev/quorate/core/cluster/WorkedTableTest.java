@@ -46,8 +46,8 @@ class WorkedTableTest {
             return new Row(cells.getFirst().charAt(0) - '0', cells.getFirst().charAt(2) - '0', cells);
         }
 
-        Picture.Clear picture(String version) {
-            return GuardTest.picture(voters, healthy, version);
+        ClusterHealth.Clear health(String version) {
+            return GuardTest.health(voters, healthy, version);
         }
 
         /// A healthy one that does not lead, where there is one.
@@ -73,7 +73,7 @@ class WorkedTableTest {
     }
 
     private static void check(Row row, String column, String cell) {
-        var quorum = row.picture("3.4.23").quorum();
+        var quorum = row.health("3.4.23").quorum();
         switch (column) {
             case "Q" -> assertThat(quorum.majority()).hasToString(cell);
             case "S" -> assertThat(quorum.failureTolerance()).hasToString(cell);
@@ -88,13 +88,13 @@ class WorkedTableTest {
 
     private static void is(String cell, Change change, Row row, List<String> versions) {
         versions.forEach(version -> {
-            var now = row.picture(version);
+            var now = row.health(version);
             assertThat(words(change, now)).as(version).isEqualTo(cell);
             assertThat(fragile(change, now)).as("named on %s", version).isEqualTo(cell.endsWith(" S0"));
         });
     }
 
-    private static String words(Change change, Picture.Clear now) {
+    private static String words(Change change, ClusterHealth.Clear now) {
         var left = Arithmetic.of(now).after(change).quorum();
         return Guard.objection(change, now, NEWCOMER)
                 .map(objection -> objection.reason().name())
@@ -102,7 +102,7 @@ class WorkedTableTest {
     }
 
     /// Whether it may happen and leaves every healthy voter one that must not fail.
-    private static boolean fragile(Change change, Picture.Clear now) {
+    private static boolean fragile(Change change, ClusterHealth.Clear now) {
         var left = Arithmetic.of(now).after(change);
         return Guard.objection(change, now, NEWCOMER).isEmpty()
                 && !left.cannotBeSpared().isEmpty()

@@ -2,10 +2,10 @@ package dev.quorate.core.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
@@ -29,13 +29,13 @@ final class ElectionTest {
 
     @Test
     void a_look_in_an_election_is_taken_again_until_a_leader_is_there() throws Exception {
-        assertThat(look(electingFor(Duration.ofSeconds(2)))).isInstanceOf(Picture.Clear.class);
+        assertThat(look(electingFor(Duration.ofSeconds(2)))).isInstanceOf(ClusterHealth.Clear.class);
         assertThat(clock.now()).isBetween(BEGUN.plusSeconds(2), BEGUN.plusMillis(2_500));
     }
 
     @Test
     void members_that_elect_nobody_within_five_seconds_have_lost_their_quorum() throws Exception {
-        assertThat(look(electingFor(Duration.ofMinutes(1)))).isInstanceOf(Picture.NoQuorum.class);
+        assertThat(look(electingFor(Duration.ofMinutes(1)))).isInstanceOf(ClusterHealth.NoQuorum.class);
         assertThat(clock.now()).isBetween(BEGUN.plusSeconds(5), BEGUN.plusMillis(5_500));
     }
 
@@ -44,13 +44,13 @@ final class ElectionTest {
         cluster.kill(2);
         cluster.kill(3);
         var begun = clock.now();
-        assertThat(look(cluster)).isInstanceOf(Picture.NoQuorum.class);
+        assertThat(look(cluster)).isInstanceOf(ClusterHealth.NoQuorum.class);
         assertThat(clock.now()).isBefore(begun.plusSeconds(3));
     }
 
-    private Picture look(EtcdPort etcd) throws InterruptedException {
+    private ClusterHealth look(EtcdPort etcd) throws InterruptedException {
         var watched = new Desk.Watched(cluster.inventory(List.of("console:ops")), etcd, cluster);
-        return new Observer(watched, clock).look(List.of()).picture();
+        return new Observer(watched, clock).look(List.of()).health();
     }
 
     private EtcdPort electingFor(Duration time) {

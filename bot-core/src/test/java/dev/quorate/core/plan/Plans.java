@@ -2,9 +2,9 @@ package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Url;
@@ -50,7 +50,7 @@ public final class Plans {
                 "3.4.23",
                 seen.at(),
                 seen.fingerprint(),
-                Arithmetic.of((Picture.Clear) seen.picture()),
+                Arithmetic.of((ClusterHealth.Clear) seen.health()),
                 List.of(new HostFocus(HOST, UNIT, DATA)),
                 List.of("it is down: connection refused"),
                 steps);

@@ -28,7 +28,7 @@ public record ClusterLook(Clock clock, Duration deadline) {
     public List<LiveCluster> clusters(List<Watch> watches) throws InterruptedException {
         var clusters = new ArrayList<LiveCluster>();
         for (var watch : watches) {
-            clusters.add(new LiveCluster(watch.inventory(), at(watch).picture()));
+            clusters.add(new LiveCluster(watch.inventory(), at(watch).health()));
         }
         return clusters;
     }

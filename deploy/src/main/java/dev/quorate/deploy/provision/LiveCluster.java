@@ -1,8 +1,8 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Inventory;
@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// A cluster of the configuration and what a look at its endpoints added up to.
-public record LiveCluster(Inventory inventory, Picture picture) {
+public record LiveCluster(Inventory inventory, ClusterHealth health) {
     String name() {
         return inventory.name().value();
     }
@@ -26,17 +26,17 @@ public record LiveCluster(Inventory inventory, Picture picture) {
 
     /// The oldest that a healthy member runs.
     Optional<Version> version() {
-        return picture instanceof Picture.Clear clear
+        return health instanceof ClusterHealth.Clear clear
                 ? clear.versions().stream().min(Version::compareTo)
                 : Optional.empty();
     }
 
     private List<Member> members() {
-        return picture instanceof Picture.Clear clear ? clear.members() : List.of();
+        return health instanceof ClusterHealth.Clear clear ? clear.members() : List.of();
     }
 
-    static Set<Url> peerUrls(Picture.Clear picture) {
-        return picture.members().stream()
+    static Set<Url> peerUrls(ClusterHealth.Clear health) {
+        return health.members().stream()
                 .flatMap(member -> member.peerUrls().stream())
                 .collect(Collectors.toSet());
     }

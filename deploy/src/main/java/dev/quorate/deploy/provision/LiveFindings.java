@@ -1,8 +1,8 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.deploy.check.Finding;
 import java.util.ArrayList;
@@ -16,16 +16,16 @@ import java.util.stream.Stream;
 /// Whether a host with these settings could join the cluster that runs, as its own list of members has it.
 record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
     List<Finding> list() {
-        return switch (cluster.picture()) {
-            case Picture.Clear clear -> compared(clear);
-            case Picture.NoQuorum _, Picture.Blind _ ->
+        return switch (cluster.health()) {
+            case ClusterHealth.Clear clear -> compared(clear);
+            case ClusterHealth.NoQuorum _, ClusterHealth.Blind _ ->
                 List.of(Finding.warn(
                         unit.label() + ": not compared with " + cluster.name() + ", whose members nobody could tell",
                         "heal the cluster or the way to it, then check again"));
         };
     }
 
-    private List<Finding> compared(Picture.Clear clear) {
+    private List<Finding> compared(ClusterHealth.Clear clear) {
         var findings = new ArrayList<Finding>();
         var own = own(clear);
         findings.addAll(place(clear, own));
@@ -38,7 +38,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
     }
 
     /// What a member that has its data ignores.
-    private List<Finding> firstStart(Picture.Clear clear) {
+    private List<Finding> firstStart(ClusterHealth.Clear clear) {
         var findings = new ArrayList<>(discovery());
         if (settings.isKnown("initial-cluster")) {
             findings.addAll(members(clear));
@@ -48,7 +48,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
     }
 
     /// The member at this host's own addresses.
-    private Optional<Member> own(Picture.Clear clear) {
+    private Optional<Member> own(ClusterHealth.Clear clear) {
         var hosts = addresses(ownUrls());
         return clear.members().stream()
                 .filter(member -> hosts.stream().anyMatch(member::isAt))
@@ -86,7 +86,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
                 : List.of();
     }
 
-    private List<Finding> place(Picture.Clear clear, Optional<Member> own) {
+    private List<Finding> place(ClusterHealth.Clear clear, Optional<Member> own) {
         if (ownUrls().isEmpty()) {
             return List.of();
         }
@@ -101,7 +101,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
         return List.of(place(clear, own.get(), at));
     }
 
-    private Finding place(Picture.Clear clear, Member own, String at) {
+    private Finding place(ClusterHealth.Clear clear, Member own, String at) {
         var who = "member " + own.id() + " of " + cluster.name();
         if (!own.started()) {
             return ownUrls().equals(new TreeSet<>(own.peerUrls()))
@@ -119,7 +119,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
                         + clear.members().size() + "; what it says of the first start is ignored there"));
     }
 
-    private List<Finding> name(Picture.Clear clear, Optional<Member> own) {
+    private List<Finding> name(ClusterHealth.Clear clear, Optional<Member> own) {
         return clear.members().stream()
                 .filter(member -> own.filter(member::equals).isEmpty()
                         && member.started()
@@ -132,7 +132,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
     }
 
     /// Joining compares sets of peer URLs: those of the members and this host's own.
-    private List<Finding> members(Picture.Clear clear) {
+    private List<Finding> members(ClusterHealth.Clear clear) {
         var wanted = new TreeSet<>(LiveCluster.peerUrls(clear));
         wanted.addAll(ownUrls());
         var listed = InitialCluster.of(settings).urls();
@@ -160,10 +160,10 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
                         "write initial-cluster-state=existing"));
     }
 
-    private List<Finding> version(Picture.Clear clear) {
+    private List<Finding> version(ClusterHealth.Clear clear) {
         var running = clear.health().values().stream()
-                .filter(Picture.Healthy.class::isInstance)
-                .map(health -> ((Picture.Healthy) health).version())
+                .filter(ClusterHealth.Healthy.class::isInstance)
+                .map(health -> ((ClusterHealth.Healthy) health).version())
                 .toList();
         return settings
                 .version()

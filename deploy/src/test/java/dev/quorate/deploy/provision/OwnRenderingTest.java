@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
@@ -86,7 +86,7 @@ final class OwnRenderingTest {
     }
 
     private List<Member> members() throws InterruptedException {
-        return ((Picture.Clear) look.at(watch).picture()).members();
+        return ((ClusterHealth.Clear) look.at(watch).health()).members();
     }
 
     @Test

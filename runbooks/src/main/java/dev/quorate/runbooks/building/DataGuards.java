@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.building;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Refusal;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.Optional;
 public record DataGuards(Saying saying, Situation now) {
     /// Names both copies with their numbers.
     public Optional<Refusal> keeps(Address host) {
-        var copies = new Copies(now.seen(), now.picture());
+        var copies = new Copies(now.seen(), now.health());
         if (copies.standing(host) instanceof Copies.Unsure) {
             return Optional.of(unsure(copies, host));
         }
@@ -48,7 +48,7 @@ public record DataGuards(Saying saying, Situation now) {
     /// a majority that agrees may leave.
     public Optional<Refusal> unlike(Member leaves) {
         return leaves.voter()
-                        && DataComparison.of(now.seen(), now.picture()) instanceof DataComparison.Different different
+                        && DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                         && !hasLess(leaves, different)
                 ? Optional.of(saying.no(
                         "Healthy members hold different data: " + different.words() + ".", different.instead()))
@@ -57,7 +57,7 @@ public record DataGuards(Saying saying, Situation now) {
 
     /// Whether it merely has less than a majority that agrees.
     public static boolean hasLess(Situation now, Member leaves) {
-        return DataComparison.of(now.seen(), now.picture()) instanceof DataComparison.Different different
+        return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                 && hasLess(leaves, different);
     }
 
@@ -79,10 +79,10 @@ public record DataGuards(Saying saying, Situation now) {
 
     /// The other hosts of which that is true, for the card of a plan that leaves them alone.
     static List<String> remarks(ClusterState seen) {
-        if (!(seen.picture() instanceof Picture.Clear picture)) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
-        var copies = new Copies(seen, picture);
+        var copies = new Copies(seen, health);
         return copies.unique().stream()
                 .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
                         + "; keep etcd stopped there, and see `recover cluster from " + host + "`")

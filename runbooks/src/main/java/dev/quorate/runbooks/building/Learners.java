@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.building;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Refusal;
@@ -16,7 +16,7 @@ public record Learners(Situation now, Saying saying) {
 
     /// What to do with it before anybody is removed or added.
     public Optional<Refusal> forgotten() {
-        return now.picture().learners().stream()
+        return now.health().learners().stream()
                 .findFirst()
                 .map(learner -> saying.no(
                         "There is a learner, " + learner.id() + " at " + learner.where() + ": " + state(learner) + ".",
@@ -35,14 +35,14 @@ public record Learners(Situation now, Saying saying) {
     }
 
     private boolean isInSync(Member learner) {
-        return now.picture().healthy(learner) && inSync(learner).on(now.seen()) instanceof Verdict.Holds;
+        return now.health().healthy(learner) && inSync(learner).on(now.seen()) instanceof Verdict.Holds;
     }
 
     private String state(Member learner) {
         if (!learner.started()) {
             return "it was added and has never started";
         }
-        if (now.picture().health().get(learner.id()) instanceof Picture.Down(var why)) {
+        if (now.health().health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
             return "it does not answer, " + why;
         }
         return isInSync(learner) ? "it has all data and no vote" : "it has not caught up yet";
@@ -54,11 +54,11 @@ public record Learners(Situation now, Saying saying) {
             return "If somebody is adding it right now, let them start etcd there. If nobody is, ask " + removal
                     + ". Then ask again.";
         }
-        if (!now.picture().healthy(learner)) {
+        if (!now.health().healthy(learner)) {
             return "Ask `health` why, and bring it back; or ask " + removal + " if nobody needs it. Then ask again.";
         }
         var promotion = "`promote member " + learner.where() + "`";
-        var healthy = now.picture().healthyVoters().size() + 1;
+        var healthy = now.health().healthyVoters().size() + 1;
         return isInSync(learner)
                 ? "Ask " + promotion + ": that makes " + healthy + " healthy voters at once. Then ask again."
                 : "Wait a little, then ask " + promotion + "; it costs nothing meanwhile.";

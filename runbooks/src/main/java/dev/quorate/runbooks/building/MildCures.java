@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.building;
 
 import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Diagnosis;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.FreeingSpace;
 import dev.quorate.core.plan.Refusal;
 import java.util.List;
@@ -26,8 +26,8 @@ public record MildCures(Saying saying, ClusterState seen) {
 
     /// After a boot without their disks, members with a static list found an empty cluster under the old ids.
     private Optional<Refusal> besideDisks() {
-        return seen.picture() instanceof Picture.Clear picture
-                ? Optional.of(BesideDisk.in(seen, picture))
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? Optional.of(BesideDisk.in(seen, health))
                         .filter(BesideDisk::isMajority)
                         .map(found -> saying.no(
                                 "The majority runs without its disks: on " + found.addresses()
@@ -107,9 +107,8 @@ public record MildCures(Saying saying, ClusterState seen) {
                 .flatMap(unit -> host.facts()
                         .data()
                         .flatMap(data -> data.wal()
-                                .filter(log -> log.cluster()
-                                                .equals(now.picture().id())
-                                        && now.picture().member(log.member()).isEmpty())
+                                .filter(log -> log.cluster().equals(now.health().id())
+                                        && now.health().member(log.member()).isEmpty())
                                 .map(log -> removed(host, unit, data, log.member()))));
     }
 

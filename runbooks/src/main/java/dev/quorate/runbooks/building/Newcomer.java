@@ -23,7 +23,7 @@ public record Newcomer(Situation now, Saying saying, Address address) {
     }
 
     private Optional<Refusal> nobodyThere() {
-        return now.picture().members().stream()
+        return now.health().members().stream()
                 .filter(member -> member.isAt(address))
                 .findFirst()
                 .map(member -> saying.no(
@@ -38,7 +38,7 @@ public record Newcomer(Situation now, Saying saying, Address address) {
     /// started nothing can be written, nor the add be taken back.
     private Optional<Refusal> secondVoter() {
         return saying.because(
-                now.picture().voters().size() == 1 && !now.version().hasLearners(),
+                now.health().voters().size() == 1 && !now.version().hasLearners(),
                 "It has one voter, and etcd " + now.version()
                         + " has no learners: from the add until the new member has started nothing could be written,"
                         + " and the add could not be taken back.",
@@ -47,14 +47,14 @@ public record Newcomer(Situation now, Saying saying, Address address) {
 
     /// Growing is no repair: every voter is healthy first, and none is in the making.
     private Optional<Refusal> guarded() {
-        var sick = now.picture().voters().stream()
-                .filter(member -> !now.picture().healthy(member))
+        var sick = now.health().voters().stream()
+                .filter(member -> !now.health().healthy(member))
                 .map(Member::where)
                 .toList();
         if (!sick.isEmpty()) {
             return Optional.of(saying.no(
                     "A voter is in trouble: " + String.join(", ", sick) + "; "
-                            + now.picture().quorum().words() + ".",
+                            + now.health().quorum().words() + ".",
                     "Mend that first: ask `replace member " + sick.getFirst() + "` or bring it back."));
         }
         var url = now.peerUrlAt(address);
@@ -62,7 +62,7 @@ public record Newcomer(Situation now, Saying saying, Address address) {
         if (learner.isPresent()) {
             return learner;
         }
-        return Guard.objection(now.adding(url), now.picture(), url)
+        return Guard.objection(now.adding(url), now.health(), url)
                 .map(objection -> saying.no(objection.why(), objection.instead()));
     }
 
@@ -83,7 +83,7 @@ public record Newcomer(Situation now, Saying saying, Address address) {
                         now,
                         saying,
                         place,
-                        now.picture().members(),
+                        now.health().members(),
                         now.peerUrlAt(address),
                         name.orElseGet(() -> place.unit().memberName()),
                         plan));

@@ -1,10 +1,10 @@
 package dev.quorate.runbooks.building;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Planned;
@@ -19,14 +19,14 @@ public final class Plans {
 
     /// A plan for a cluster that can be seen clearly and has a quorum.
     public static Planned withQuorum(Ask ask, ClusterState seen, Function<Situation, Planned> plan) {
-        return switch (seen.picture()) {
-            case Picture.Blind(var reasons) -> Saying.nothingFor(ask).blind(reasons);
-            case Picture.NoQuorum(var findings) ->
+        return switch (seen.health()) {
+            case ClusterHealth.Blind(var reasons) -> Saying.nothingFor(ask).blind(reasons);
+            case ClusterHealth.NoQuorum(var findings) ->
                 new MildCures(Saying.nothingFor(ask), seen)
                         .withoutQuorum()
                         .orElseGet(() -> Saying.nothingFor(ask).noQuorum(findings, Copies.held(seen)));
-            case Picture.Clear picture -> {
-                var now = new Situation(ask, seen, picture);
+            case ClusterHealth.Clear health -> {
+                var now = new Situation(ask, seen, health);
                 yield unplannable(now)
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> VersionTraps.on(now, plan.apply(now)));
@@ -37,7 +37,7 @@ public final class Plans {
     /// Nobody healthy to work with, two generations at once, or one of which no backup can be made.
     private static Optional<Refusal> unplannable(Situation now) {
         var saying = Saying.nothingFor(now.ask());
-        return saying.nobodyHealthy(now.picture())
+        return saying.nobodyHealthy(now.health())
                 .or(() -> saying.generations(Ages.ofMembers(now.seen())))
                 .or(() -> now.generation() == Generation.V2
                                 && now.backupPlaces().findAny().isEmpty()
@@ -72,6 +72,6 @@ public final class Plans {
                 .toList();
         return Overrides.joining(saying, place, new Bootstrap(seats, name, List.of(peerUrl)), Stamp.of(now.seen()))
                 .asPlan(overrides -> plan.apply(new Joining(
-                        place, peerUrl, now.picture().id(), now.version(), overrides, Stamp.suffix(now.seen()))));
+                        place, peerUrl, now.health().id(), now.version(), overrides, Stamp.suffix(now.seen()))));
     }
 }

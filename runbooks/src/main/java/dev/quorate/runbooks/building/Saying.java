@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.building;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
@@ -60,10 +60,10 @@ public record Saying(String what) {
     }
 
     /// As where the endpoints answer as members that are not in the list.
-    Optional<Refusal> nobodyHealthy(Picture.Clear picture) {
+    Optional<Refusal> nobodyHealthy(ClusterHealth.Clear health) {
         return because(
-                picture.healthyVoters().isEmpty(),
-                "I see no healthy voter: " + picture.quorum().words() + ".",
+                health.healthyVoters().isEmpty(),
+                "I see no healthy voter: " + health.quorum().words() + ".",
                 "Ask `health`: it says what is wrong with each.");
     }
 

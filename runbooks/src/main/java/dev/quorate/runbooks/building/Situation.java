@@ -3,13 +3,13 @@ package dev.quorate.runbooks.building;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
@@ -31,10 +31,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a plan for a cluster with a quorum starts from, and the steps that most of such plans have.
-public record Situation(Ask ask, ClusterState seen, Picture.Clear picture) {
+public record Situation(Ask ask, ClusterState seen, ClusterHealth.Clear health) {
     /// The oldest version among the healthy: what it can do, all can.
     public Version version() {
-        return picture.versions().stream().min(Version::compareTo).orElseThrow();
+        return health.versions().stream().min(Version::compareTo).orElseThrow();
     }
 
     public Generation generation() {
@@ -47,12 +47,12 @@ public record Situation(Ask ask, ClusterState seen, Picture.Clear picture) {
     }
 
     public boolean leads(Member member) {
-        return member.id().equals(picture.leader());
+        return member.id().equals(health.leader());
     }
 
     /// Where a new member on this host would be: with the scheme and the port of the others.
     public Url peerUrlAt(Address address) {
-        var like = picture.voters().getFirst().peerUrls().getFirst();
+        var like = health.voters().getFirst().peerUrls().getFirst();
         return new Url(like.scheme(), address.value(), like.port());
     }
 
@@ -86,11 +86,11 @@ public record Situation(Ask ask, ClusterState seen, Picture.Clear picture) {
         return new Plan(
                 title,
                 ask,
-                picture.id(),
+                health.id(),
                 version().toString(),
                 seen.at(),
                 Fingerprint.of(seen),
-                Arithmetic.of(picture),
+                Arithmetic.of(health),
                 focus,
                 remarks,
                 steps);
@@ -108,7 +108,7 @@ public record Situation(Ask ask, ClusterState seen, Picture.Clear picture) {
 
     /// How quorum would go through these steps.
     public Forecast forecast(List<Step> steps) {
-        return Forecast.of(Arithmetic.of(picture), steps);
+        return Forecast.of(Arithmetic.of(health), steps);
     }
 
     /// The last moment with everything: a snapshot, or with etcd 2 what stands for one.
@@ -173,7 +173,7 @@ public record Situation(Ask ask, ClusterState seen, Picture.Clear picture) {
 
     /// Whose data is what the majority holds, as far as anybody compared it.
     private Stream<Member> trusted() {
-        return picture.healthyVoters().stream().filter(member -> !picture.isOutsideMajority(member.id()));
+        return health.healthyVoters().stream().filter(member -> !health.isOutsideMajority(member.id()));
     }
 
     private Comparator<Member> bestSource() {
@@ -181,12 +181,12 @@ public record Situation(Ask ask, ClusterState seen, Picture.Clear picture) {
     }
 
     private long applied(Member member) {
-        return picture.health().get(member.id()) instanceof Picture.Healthy(_, _, var index) ? index : 0;
+        return health.health().get(member.id()) instanceof ClusterHealth.Healthy(_, _, var index) ? index : 0;
     }
 
     /// Who leads after this member: the first healthy voter but itself.
     public Optional<Member> heirOf(Member leader) {
-        return picture.healthyVoters().stream()
+        return health.healthyVoters().stream()
                 .filter(member -> !member.id().equals(leader.id()))
                 .findFirst();
     }
@@ -241,7 +241,7 @@ public record Situation(Ask ask, ClusterState seen, Picture.Clear picture) {
 
     /// After it has left: everybody is healthy, or, where others are in trouble already, as many as now.
     public Step verifyWithout(Member gone) {
-        var left = picture.without(gone.id());
+        var left = health.without(gone.id());
         var calm = left.alarms().isEmpty()
                 && left.members().stream().allMatch(member -> member.voter() && left.healthy(member));
         return calm
@@ -254,6 +254,6 @@ public record Situation(Ask ask, ClusterState seen, Picture.Clear picture) {
     }
 
     public Step verifyHealth(int voters) {
-        return Verifying.allHealthy(ask, voters, picture.revision(), 60);
+        return Verifying.allHealthy(ask, voters, health.revision(), 60);
     }
 }

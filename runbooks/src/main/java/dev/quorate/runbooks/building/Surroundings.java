@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.building;
 
 import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +16,8 @@ public final class Surroundings {
 
     public static List<String> of(ClusterState seen) {
         var remarks = new ArrayList<>(DataGuards.remarks(seen));
-        if (seen.picture() instanceof Picture.Clear picture) {
-            remarks.addAll(BesideDisk.in(seen, picture).words());
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            remarks.addAll(BesideDisk.in(seen, health).words());
         }
         for (var host : seen.hosts()) {
             switch (host) {

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.building;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Action;
@@ -22,16 +22,16 @@ public final class VersionTraps {
         if (!(planned instanceof Plan plan)) {
             return planned;
         }
-        var panicking = now.picture().versions().stream()
+        var panicking = now.health().versions().stream()
                 .filter(VersionEffect.RESTART_PANICS::in)
                 .min(Version::compareTo)
-                .filter(_ -> removesVoter(now.picture(), plan.steps()));
+                .filter(_ -> removesVoter(now.health(), plan.steps()));
         return panicking
                 .filter(_ -> isCalm(now))
                 .<Planned>map(version -> installFirst(now, version))
                 .orElseGet(() -> plan.remarking(Stream.concat(
                                 panicking.map(VersionTraps::warning).stream(),
-                                remarks(now.picture().versions(), plan.steps()).stream())
+                                remarks(now.health().versions(), plan.steps()).stream())
                         .toList()));
     }
 
@@ -51,19 +51,19 @@ public final class VersionTraps {
         return "WARNING: " + VersionEffect.RESTART_PANICS.words(version);
     }
 
-    private static boolean removesVoter(Picture.Clear picture, List<Step> steps) {
+    private static boolean removesVoter(ClusterHealth.Clear health, List<Step> steps) {
         return steps.stream()
                 .anyMatch(step -> step.action() instanceof Action.RemoveMember(var id)
-                        && picture.member(id).filter(Member::voter).isPresent());
+                        && health.member(id).filter(Member::voter).isPresent());
     }
 
     /// Nothing is wrong, so there is time to install another release first.
     private static boolean isCalm(Situation now) {
-        var picture = now.picture();
-        return picture.quorum().healthy() == picture.quorum().voters()
-                && picture.quorum().failureTolerance() > 0
-                && picture.alarms().isEmpty()
-                && !(DataComparison.of(now.seen(), picture) instanceof DataComparison.Different);
+        var health = now.health();
+        return health.quorum().healthy() == health.quorum().voters()
+                && health.quorum().failureTolerance() > 0
+                && health.alarms().isEmpty()
+                && !(DataComparison.of(now.seen(), health) instanceof DataComparison.Different);
     }
 
     private static Refusal installFirst(Situation now, Version version) {

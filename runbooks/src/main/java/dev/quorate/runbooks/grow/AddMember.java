@@ -57,7 +57,7 @@ public final class AddMember implements Runbook {
     }
 
     private static Optional<Refusal> taken(Situation now, Saying saying, String name) {
-        return now.picture().members().stream()
+        return now.health().members().stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .map(member -> saying.no(

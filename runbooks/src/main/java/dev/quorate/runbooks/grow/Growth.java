@@ -16,7 +16,7 @@ final class Growth {
     private Growth() {}
 
     static Plan plan(Situation now, String title, List<String> remarks, Joining joining) {
-        var voters = now.picture().voters().size() + 1;
+        var voters = now.health().voters().size() + 1;
         Check stranger = new ClusterCheck.NobodyAt(joining.peerUrl());
         var steps = new ArrayList<Step>();
         steps.add(now.backup());

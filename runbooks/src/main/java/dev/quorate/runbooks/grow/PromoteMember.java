@@ -46,7 +46,7 @@ public final class PromoteMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.picture(), now.hostNames())) {
+        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> planFor(now, member);
         });
@@ -68,12 +68,12 @@ public final class PromoteMember implements Runbook {
     }
 
     private static Optional<Refusal> guarded(Situation now, Saying saying, Url url) {
-        return Guard.objection(new Change.Promote(url), now.picture(), url)
+        return Guard.objection(new Change.Promote(url), now.health(), url)
                 .map(objection -> saying.no(objection.why(), objection.instead()));
     }
 
     private static Planned plan(Situation now, Member learner) {
-        var healthy = now.picture().healthyVoters().size() + 1;
+        var healthy = now.health().healthyVoters().size() + 1;
         var steps = List.of(
                 now.backup(),
                 promote(learner),
@@ -83,8 +83,8 @@ public final class PromoteMember implements Runbook {
                         new ClusterCheck.HealthyVoters(healthy),
                         60));
         var remarks = new ArrayList<String>();
-        now.picture().voters().stream()
-                .filter(member -> !now.picture().healthy(member))
+        now.health().voters().stream()
+                .filter(member -> !now.health().healthy(member))
                 .forEach(member -> remarks.add(member.where() + " stays down and counts: ask `replace member "
                         + member.where() + "` next, or `remove member " + member.where() + "`"));
         now.forecast(steps).warning().ifPresent(remarks::add);

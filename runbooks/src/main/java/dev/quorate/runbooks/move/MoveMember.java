@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.move;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -57,7 +57,7 @@ public final class MoveMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.picture(), now.hostNames())) {
+        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> planFor(now, member, ask.address("ADDRESS"));
         });
@@ -65,14 +65,14 @@ public final class MoveMember implements Runbook {
 
     private static Planned planFor(Situation now, Member old, Address address) {
         var saying = new Saying("I did not plan to move " + old.where() + " (" + old.id() + ") to " + address + ".");
-        if (!now.picture().healthy(old) || old.learner()) {
+        if (!now.health().healthy(old) || old.learner()) {
             return old.learner()
                     ? saying.no(
                             "It is a learner and has no vote to move.",
                             "Ask `remove member " + old.where() + "`, then `add member NAME at " + address + "`.")
                     : saying.no(
                             "It is not healthy: "
-                                    + (now.picture().health().get(old.id()) instanceof Picture.Down(var why)
+                                    + (now.health().health().get(old.id()) instanceof ClusterHealth.Down(var why)
                                             ? why
                                             : "unknown")
                                     + ".",
@@ -90,7 +90,7 @@ public final class MoveMember implements Runbook {
                     .unlike(old)
                     .or(guards::unit)
                     .or(guards::directory)
-                    .or(() -> guards.logOf(old.id(), now.picture().id()))
+                    .or(() -> guards.logOf(old.id(), now.health().id()))
                     .<Planned>map(refusal -> refusal)
                     .orElseGet(() -> new Newcomer(now, saying, address)
                             .joining(Optional.empty(), joining -> plan(now, old, place, joining)));
@@ -98,8 +98,8 @@ public final class MoveMember implements Runbook {
     }
 
     private static Plan plan(Situation now, Member old, Workplace place, Joining joining) {
-        var voters = now.picture().voters().size();
-        var all = new ClusterCheck.AllHealthy(voters + 1, now.picture().revision());
+        var voters = now.health().voters().size();
+        var all = new ClusterCheck.AllHealthy(voters + 1, now.health().revision());
         Check stranger = new ClusterCheck.NobodyAt(joining.peerUrl());
         var steps = new ArrayList<Step>();
         steps.add(now.backupBefore(old));

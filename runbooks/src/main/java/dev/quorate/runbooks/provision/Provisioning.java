@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.provision;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Refusal;
@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 /// by id. A member that was added at the host's address and has never started is the host itself.
 public final class Provisioning {
     private final ClusterState seen;
-    private final Picture.Clear picture;
+    private final ClusterHealth.Clear health;
     private final NewHost host;
     private final Refusals refusals;
 
-    private Provisioning(ClusterState seen, Picture.Clear picture, NewHost host) {
+    private Provisioning(ClusterState seen, ClusterHealth.Clear health, NewHost host) {
         this.seen = seen;
-        this.picture = picture;
+        this.health = health;
         this.host = host;
         this.refusals = new Refusals(seen.name(), host);
     }
@@ -38,13 +38,13 @@ public final class Provisioning {
 
     /// `pinned` is the id that the cluster must have, if somebody said so.
     public static Answer of(ClusterState seen, Optional<ClusterId> pinned, NewHost host) {
-        return switch (seen.picture()) {
-            case Picture.Clear clear
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear
             when pinned.filter(id -> !id.equals(clear.id())).isPresent() ->
                 new Unfit(new Refusals(seen.name(), host).otherCluster(clear.id(), pinned.get()));
-            case Picture.Clear clear -> new Provisioning(seen, clear, host).answer();
-            case Picture.NoQuorum(var findings) -> new Unfit(new Refusals(seen.name(), host).noQuorum(findings));
-            case Picture.Blind(var reasons) -> new Unfit(new Refusals(seen.name(), host).blind(reasons));
+            case ClusterHealth.Clear clear -> new Provisioning(seen, clear, host).answer();
+            case ClusterHealth.NoQuorum(var findings) -> new Unfit(new Refusals(seen.name(), host).noQuorum(findings));
+            case ClusterHealth.Blind(var reasons) -> new Unfit(new Refusals(seen.name(), host).blind(reasons));
         };
     }
 
@@ -59,7 +59,7 @@ public final class Provisioning {
     }
 
     private Optional<Refusal> addressTaken() {
-        return picture.members().stream()
+        return health.members().stream()
                 .filter(member -> member.isAt(host.address()) && member.started())
                 .findFirst()
                 .map(refusals::addressTaken);
@@ -90,7 +90,7 @@ public final class Provisioning {
     }
 
     private List<Member> all() {
-        return picture.members();
+        return health.members();
     }
 
     private List<Member> started() {
@@ -119,9 +119,9 @@ public final class Provisioning {
 
     /// The oldest: a member must not bring a newer one into the cluster by the way.
     private Optional<Version> version() {
-        return picture.health().values().stream()
-                .filter(Picture.Healthy.class::isInstance)
-                .map(health -> ((Picture.Healthy) health).version())
+        return health.health().values().stream()
+                .filter(ClusterHealth.Healthy.class::isInstance)
+                .map(health -> ((ClusterHealth.Healthy) health).version())
                 .min(Version::compareTo);
     }
 

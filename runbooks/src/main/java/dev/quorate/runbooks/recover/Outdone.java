@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Ask;
 import java.util.Optional;
 
@@ -13,11 +13,11 @@ import java.util.Optional;
 record Outdone(Survivor chosen, Copies copies) {
     /// Empty where the cluster has what the named member has, or where nobody knows.
     static Optional<Outdone> by(Ask ask, Wreck wreck) {
-        if (!(wreck.seen().picture() instanceof Picture.Clear picture)) {
+        if (!(wreck.seen().health() instanceof ClusterHealth.Clear health)) {
             return Optional.empty();
         }
         var named = wreck.named(ask.target("X"));
-        var copies = new Copies(wreck.seen(), picture);
+        var copies = new Copies(wreck.seen(), health);
         return wreck.survivors().stream()
                 .filter(one -> named.size() == 1 && one.place().address().equals(named.getFirst()))
                 .filter(one -> wreck.seen().answeringAs(one.log().member()).isEmpty())

@@ -1,8 +1,8 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
@@ -37,18 +37,18 @@ public final class RecoverCluster implements Runbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         var saying = new Saying("I did not plan to recover " + ask.cluster() + ".");
-        return switch (seen.picture()) {
-            case Picture.Blind(var reasons) -> saying.blind(reasons);
-            case Picture.Clear picture ->
+        return switch (seen.health()) {
+            case ClusterHealth.Blind(var reasons) -> saying.blind(reasons);
+            case ClusterHealth.Clear health ->
                 Outdone.by(ask, new Wreck(seen))
                         .map(_ -> planFor(ask, new Wreck(seen), saying))
-                        .orElseGet(() -> healthy(ask, new Wreck(seen), picture, saying));
-            case Picture.NoQuorum _ -> planFor(ask, new Wreck(seen), saying);
+                        .orElseGet(() -> healthy(ask, new Wreck(seen), health, saying));
+            case ClusterHealth.NoQuorum _ -> planFor(ask, new Wreck(seen), saying);
         };
     }
 
-    private static Refusal healthy(Ask ask, Wreck wreck, Picture.Clear picture, Saying saying) {
-        var why = "It has not lost its quorum: " + picture.quorum().words() + ".";
+    private static Refusal healthy(Ask ask, Wreck wreck, ClusterHealth.Clear health, Saying saying) {
+        var why = "It has not lost its quorum: " + health.quorum().words() + ".";
         var named = wreck.named(ask.target("X"));
         return wreck.survivors().stream()
                 .filter(one -> named.contains(one.place().address()))

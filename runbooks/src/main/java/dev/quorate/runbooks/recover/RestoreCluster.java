@@ -1,10 +1,10 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
@@ -37,14 +37,14 @@ public final class RestoreCluster implements Runbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
         var saying = new Saying("I did not plan to restore " + ask.cluster() + ".");
-        return switch (seen.picture()) {
-            case Picture.Blind(var reasons) -> saying.blind(reasons);
-            case Picture.Clear picture ->
+        return switch (seen.health()) {
+            case ClusterHealth.Blind(var reasons) -> saying.blind(reasons);
+            case ClusterHealth.Clear health ->
                 saying.no(
-                        "It has not lost its quorum: " + picture.quorum().words() + "; a restore would throw away what"
+                        "It has not lost its quorum: " + health.quorum().words() + "; a restore would throw away what"
                                 + " was written since the snapshot.",
                         "For a failed member ask `replace member X`; `health` shows who is down.");
-            case Picture.NoQuorum _ -> planFor(ask, new Wreck(seen), saying);
+            case ClusterHealth.NoQuorum _ -> planFor(ask, new Wreck(seen), saying);
         };
     }
 

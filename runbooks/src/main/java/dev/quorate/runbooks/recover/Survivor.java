@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.runbooks.building.Workplace;
 import java.util.Comparator;
 import java.util.Optional;
@@ -49,8 +49,8 @@ record Survivor(Workplace place, HostView.WalIdentity log, Optional<LogEnd> end,
                         .flatMap(HostView.DataDirectory::database)
                         .filter(stored -> stored.learners().contains(log.member()))
                         .isPresent()
-                || (seen.picture() instanceof Picture.Clear picture
-                        && picture.member(log.member()).filter(Member::learner).isPresent());
+                || (seen.health() instanceof ClusterHealth.Clear health
+                        && health.member(log.member()).filter(Member::learner).isPresent());
     }
 
     String line() {

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -9,7 +10,6 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.building.Ages;
@@ -165,8 +165,8 @@ record Wreck(ClusterState seen) {
     /// As the member lists them that has applied most of those that answer. None answers that has started
     /// without a quorum.
     List<Member> voters() {
-        if (seen.picture() instanceof Picture.Clear picture) {
-            return picture.voters();
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            return health.voters();
         }
         return seen.answered().stream()
                 .sorted(Comparator.comparingLong(
@@ -214,7 +214,7 @@ record Wreck(ClusterState seen) {
                 .findFirst()
                 .map(one -> peerUrl(one.place()))
                 .orElseGet(() -> member.peerUrls().getFirst());
-        var healthy = seen.picture() instanceof Picture.Clear picture && picture.healthy(member);
+        var healthy = seen.health() instanceof ClusterHealth.Clear health && health.healthy(member);
         return new Arithmetic.Seat(member.id(), url, url.host(), true, healthy);
     }
 

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.building.Learners;
@@ -20,12 +20,12 @@ final class MemberGuards {
     private MemberGuards() {}
 
     static Optional<Refusal> refusal(Situation now, Member failed) {
-        var picture = now.picture();
+        var health = now.health();
         return alive(now, failed)
                 .or(() -> learner(failed))
-                .or(() -> leads(now.seen(), picture, failed))
+                .or(() -> leads(now.seen(), health, failed))
                 .or(() -> new MildCures(saying(failed), now.seen()).ofCluster())
-                .or(() -> anotherInTrouble(picture, failed))
+                .or(() -> anotherInTrouble(health, failed))
                 .or(() -> new Learners(now, saying(failed)).forgotten())
                 .or(() -> anotherWithOtherData(now, failed))
                 .or(() -> guarded(now, failed));
@@ -34,23 +34,23 @@ final class MemberGuards {
     /// Whether it is replaced for its data: a majority holds the same, and this member is not part of it. One that is
     /// down counts as such only where etcd says that some data is corrupt.
     static boolean hasOtherData(Situation now, Member failed) {
-        var picture = now.picture();
+        var health = now.health();
         return now.generation() == Generation.V3
-                && picture.isOutsideMajority(failed.id())
-                && (picture.healthy(failed) || picture.isCorrupt());
+                && health.isOutsideMajority(failed.id())
+                && (health.healthy(failed) || health.isCorrupt());
     }
 
     private static Optional<Refusal> alive(Situation now, Member failed) {
-        var picture = now.picture();
-        if (!picture.healthy(failed) || hasOtherData(now, failed)) {
+        var health = now.health();
+        if (!health.healthy(failed) || hasOtherData(now, failed)) {
             return Optional.empty();
         }
-        if (DataComparison.of(now.seen(), picture) instanceof DataComparison.Different different
+        if (DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
                 && different.odd().isEmpty()) {
             return no(failed, "It answers and votes, but " + different.words() + ".", different.instead());
         }
-        var sick = picture.voters().stream()
-                .filter(member -> !picture.healthy(member))
+        var sick = health.voters().stream()
+                .filter(member -> !health.healthy(member))
                 .map(Member::where)
                 .toList();
         return no(
@@ -60,7 +60,7 @@ final class MemberGuards {
     }
 
     private static String elsewhere(Situation now) {
-        return DataComparison.of(now.seen(), now.picture()) instanceof DataComparison.Different different
+        return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                 ? "But " + different.words() + ". " + different.instead()
                 : "Every voter is healthy; ask `health` to see them.";
     }
@@ -76,8 +76,8 @@ final class MemberGuards {
     }
 
     /// The others still follow it: then it lives, and the fault is between it and us.
-    private static Optional<Refusal> leads(ClusterState seen, Picture.Clear picture, Member failed) {
-        return failed.id().equals(picture.leader())
+    private static Optional<Refusal> leads(ClusterState seen, ClusterHealth.Clear health, Member failed) {
+        return failed.id().equals(health.leader())
                         && seen.answeringAs(failed.id()).isEmpty()
                 ? no(
                         failed,
@@ -87,28 +87,28 @@ final class MemberGuards {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> anotherInTrouble(Picture.Clear picture, Member failed) {
-        var others = picture.voters().stream()
+    private static Optional<Refusal> anotherInTrouble(ClusterHealth.Clear health, Member failed) {
+        var others = health.voters().stream()
                 .filter(member -> !member.id().equals(failed.id()))
-                .filter(member -> !picture.healthy(member))
+                .filter(member -> !health.healthy(member))
                 .toList();
         if (others.isEmpty()) {
             return Optional.empty();
         }
         var other = others.getFirst();
-        var why = picture.health().get(other.id()) instanceof Picture.Down(var reason) ? reason : "unknown";
+        var why = health.health().get(other.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
         return no(
                 failed,
                 "Another voter is in trouble too: " + other.where() + " (" + other.id() + "), " + why + "; "
-                        + picture.quorum().words() + ".",
+                        + health.quorum().words() + ".",
                 "Bring " + other.where() + " back first, or ask `remove member " + other.where() + "` if it is lost: "
                         + "with two of them down etcd refuses every add.");
     }
 
     private static Optional<Refusal> anotherWithOtherData(Situation now, Member failed) {
-        return now.picture().healthyVoters().stream()
+        return now.health().healthyVoters().stream()
                 .filter(other -> !other.id().equals(failed.id()))
-                .filter(other -> now.picture().isOutsideMajority(other.id()))
+                .filter(other -> now.health().isOutsideMajority(other.id()))
                 .findFirst()
                 .flatMap(other -> no(
                         failed,
@@ -118,12 +118,12 @@ final class MemberGuards {
     }
 
     private static Optional<Refusal> guarded(Situation now, Member failed) {
-        var picture = now.picture();
+        var health = now.health();
         var url = failed.peerUrls().getFirst();
-        var moving = failed.id().equals(picture.leader());
+        var moving = failed.id().equals(health.leader());
         var removal = moving
                 ? Optional.<Guard.Objection>empty()
-                : Guard.objection(new Change.RemoveMember(failed.id()), picture, url);
+                : Guard.objection(new Change.RemoveMember(failed.id()), health, url);
         return removal.flatMap(objection -> no(failed, objection.why(), objection.instead()))
                 .or(() -> comeback(now, failed, url)
                         .flatMap(objection -> no(
@@ -135,7 +135,7 @@ final class MemberGuards {
 
     /// Nobody is removed whose successor could not be added.
     private static Optional<Guard.Objection> comeback(Situation now, Member failed, Url url) {
-        var left = now.picture().without(failed.id());
+        var left = now.health().without(failed.id());
         return Guard.objection(now.adding(url), hasOtherData(now, failed) ? left.disarmed() : left, url);
     }
 

@@ -1,10 +1,10 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.runbooks.building.DataGuards;
 import dev.quorate.runbooks.building.Situation;
 import dev.quorate.runbooks.building.Surroundings;
@@ -22,14 +22,14 @@ final class Remarks {
         if (MemberGuards.hasOtherData(now, failed)) {
             remarks.addAll(otherData(now, failed));
         }
-        if (!now.picture().healthy(failed)) {
-            remarks.add(cause(now.picture(), failed, place.unit()));
+        if (!now.health().healthy(failed)) {
+            remarks.add(cause(now.health(), failed, place.unit()));
         }
         if (!MemberGuards.hasOtherData(now, failed)) {
             place.host()
                     .facts()
                     .data()
-                    .flatMap(data -> starting(new Copies(now.seen(), now.picture()), place, data))
+                    .flatMap(data -> starting(new Copies(now.seen(), now.health()), place, data))
                     .ifPresent(remarks::add);
         }
         if (failed.peerUrls().size() > 1) {
@@ -42,7 +42,7 @@ final class Remarks {
 
     private static List<String> otherData(Situation now, Member odd) {
         var remarks = new ArrayList<String>();
-        if (DataComparison.of(now.seen(), now.picture()) instanceof DataComparison.Different different) {
+        if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
             remarks.add(different.words());
             different
                     .furthest()
@@ -73,8 +73,8 @@ final class Remarks {
                         + place.unit().name() + "` there may do, and costs nothing");
     }
 
-    private static String cause(Picture.Clear picture, Member failed, HostView.UnitFacts unit) {
-        var why = picture.health().get(failed.id()) instanceof Picture.Down(var reason) ? reason : "unknown";
+    private static String cause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {
+        var why = health.health().get(failed.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
         return "it is down: " + why + "; " + unit.name() + " is " + unit.activeState() + " (" + unit.subState() + ")"
                 + (unit.restarts() > 0 ? ", restarted " + unit.restarts() + " times" : "");
     }

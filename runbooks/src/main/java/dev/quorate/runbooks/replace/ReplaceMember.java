@@ -1,10 +1,10 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -57,7 +57,7 @@ public final class ReplaceMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.picture(), now.hostNames())) {
+        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
             case Target.None(var refusal) -> removed(now, ask.target("X")).orElse(refusal);
             case Target.One(var member) -> planFor(now, member);
         });
@@ -99,7 +99,7 @@ public final class ReplaceMember implements Runbook {
                 .or(() -> new MildCures(saying, now.seen()).stopped(place))
                 .or(guards::unit)
                 .or(guards::directory)
-                .or(() -> guards.logOf(failed.id(), now.picture().id()))
+                .or(() -> guards.logOf(failed.id(), now.health().id()))
                 .or(() -> guards.runs(failed.peerUrls().getFirst()))
                 .or(() -> guards.roomFor(now.version()))
                 .<Planned>map(refusal -> refusal)
@@ -107,13 +107,13 @@ public final class ReplaceMember implements Runbook {
                         now,
                         saying,
                         place,
-                        others(now.picture(), failed),
+                        others(now.health(), failed),
                         failed.peerUrls().getFirst(),
                         joining -> plan(now, failed, joining)));
     }
 
-    private static List<Member> others(Picture.Clear picture, Member failed) {
-        return picture.members().stream()
+    private static List<Member> others(ClusterHealth.Clear health, Member failed) {
+        return health.members().stream()
                 .filter(member -> !member.id().equals(failed.id()))
                 .toList();
     }
@@ -123,7 +123,7 @@ public final class ReplaceMember implements Runbook {
                 ? leavingFirst(now, failed, joining)
                 : leaving(now, failed, joining);
         steps.addAll(joining.toVoterAgain());
-        steps.add(now.verifyHealth(now.picture().voters().size()));
+        steps.add(now.verifyHealth(now.health().voters().size()));
         steps.addAll(joining.tidy());
         return now.plan(
                 "replace member " + joining.place().address() + " in "
@@ -159,8 +159,8 @@ public final class ReplaceMember implements Runbook {
             steps.add(now.moveLeaderFrom(odd));
         }
         steps.add(now.remove(odd, new DataCheck.OutsideMajority(odd.id())));
-        if (now.picture().isCorrupt()) {
-            steps.add(now.disarmCorrupt(now.picture().agreeing().size()));
+        if (now.health().isCorrupt()) {
+            steps.add(now.disarmCorrupt(now.health().agreeing().size()));
         }
         steps.add(joining.fence(new ClusterCheck.Absent(odd.id())).forGood());
         return steps;

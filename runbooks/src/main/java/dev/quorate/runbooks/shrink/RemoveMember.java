@@ -1,13 +1,13 @@
 package dev.quorate.runbooks.shrink;
 
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -61,7 +61,7 @@ public final class RemoveMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.picture(), now.hostNames())) {
+        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> planFor(now, member);
         });
@@ -72,7 +72,7 @@ public final class RemoveMember implements Runbook {
         return new DataGuards(saying, now)
                 .keeps(member.peerUrls().getFirst().address())
                 .or(() -> guarded(now, saying, member))
-                .or(() -> now.picture().healthy(member) ? new DataGuards(saying, now).unlike(member) : Optional.empty())
+                .or(() -> now.health().healthy(member) ? new DataGuards(saying, now).unlike(member) : Optional.empty())
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> switch (now.seen()
                         .host(member.peerUrls().getFirst().address())
@@ -92,16 +92,16 @@ public final class RemoveMember implements Runbook {
     }
 
     private static Optional<Refusal> guarded(Situation now, Saying saying, Member member) {
-        if (member.voter() && now.picture().voters().size() == 1) {
+        if (member.voter() && now.health().voters().size() == 1) {
             return Optional.of(
                     saying.no("It is the only voter.", "A cluster without voters is none; stop etcd there instead."));
         }
         if (!now.leads(member)) {
-            return guarded(now.picture(), saying, member);
+            return guarded(now.health(), saying, member);
         }
         return now.heirOf(member)
                 .map(heir ->
-                        stop(now, saying, member).or(() -> guarded(now.picture().ledBy(heir.id()), saying, member)))
+                        stop(now, saying, member).or(() -> guarded(now.health().ledBy(heir.id()), saying, member)))
                 .orElseGet(() ->
                         Optional.of(saying.no("It leads, and nobody else could.", "Bring back another voter first.")));
     }
@@ -111,7 +111,7 @@ public final class RemoveMember implements Runbook {
         return now.generation() == Generation.V2
                 ? Guard.objection(
                                 new Change.Stop(member.id()),
-                                now.picture(),
+                                now.health(),
                                 member.peerUrls().getFirst())
                         .map(objection -> saying.no(
                                 "It leads, and the lead of etcd " + now.version()
@@ -120,10 +120,10 @@ public final class RemoveMember implements Runbook {
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> guarded(Picture.Clear picture, Saying saying, Member member) {
+    private static Optional<Refusal> guarded(ClusterHealth.Clear health, Saying saying, Member member) {
         return Guard.objection(
                         new Change.RemoveMember(member.id()),
-                        picture,
+                        health,
                         member.peerUrls().getFirst())
                 .map(objection -> saying.no(objection.why(), objection.instead()));
     }
@@ -132,7 +132,7 @@ public final class RemoveMember implements Runbook {
         var guards = new HostGuards(saying, now.seen(), place);
         return guards.unit()
                 .or(guards::directory)
-                .or(() -> guards.logOf(member.id(), now.picture().id()))
+                .or(() -> guards.logOf(member.id(), now.health().id()))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> isElsewhere(guards, member)
                         ? withoutHost(now, saying, member)
@@ -145,7 +145,7 @@ public final class RemoveMember implements Runbook {
     }
 
     private static Planned withoutHost(Situation now, Saying saying, Member member) {
-        if (now.picture().healthy(member)) {
+        if (now.health().healthy(member)) {
             return saying.no(
                     "It is alive, and its host cannot be worked on, so what is removed would go on running.",
                     "Make its host reachable for me (see `health`), or stop etcd there and ask again.");
@@ -162,16 +162,15 @@ public final class RemoveMember implements Runbook {
         return now.seen().asked(member)
                 || now.seen().endpoints().stream()
                         .filter(EndpointView.Silent.class::isInstance)
-                        .anyMatch(view -> now.picture().members().stream()
+                        .anyMatch(view -> now.health().members().stream()
                                 .noneMatch(other -> other.isAt(view.endpoint().address())));
     }
 
     private static Plan plan(Situation now, Member member, Optional<Workplace> place) {
         var steps = new ArrayList<Step>();
         steps.add(now.backupBefore(member));
-        if (now.picture().healthy(member) && member.voter() && !DataGuards.hasLess(now, member)) {
-            steps.add(
-                    Verifying.sameData(now.ask(), now.picture().healthyVoters().size()));
+        if (now.health().healthy(member) && member.voter() && !DataGuards.hasLess(now, member)) {
+            steps.add(Verifying.sameData(now.ask(), now.health().healthyVoters().size()));
         }
         steps.addAll(leaving(now, member, place));
         steps.add(now.verifyWithout(member));
@@ -184,7 +183,7 @@ public final class RemoveMember implements Runbook {
 
     private static List<Step> leaving(Situation now, Member member, Optional<Workplace> place) {
         var retiring = new Retiring(now, member, place);
-        var asApproved = now.picture().healthy(member) ? stillLess(now, member) : stillDown(now, member, place);
+        var asApproved = now.health().healthy(member) ? stillLess(now, member) : stillDown(now, member, place);
         return now.leads(member) ? retiring.removingLeader(asApproved) : retiring.removing(asApproved);
     }
 
@@ -202,7 +201,7 @@ public final class RemoveMember implements Runbook {
 
     private static List<String> remarks(Situation now, Member member, List<Step> steps, boolean onHost) {
         var remarks = new ArrayList<String>();
-        if (now.picture().health().get(member.id()) instanceof Picture.Down(var why) && member.started()) {
+        if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
             remarks.add("it is down: " + why);
         }
         if (member.learner()) {

@@ -32,7 +32,7 @@ public final class RelieveMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.picture(), now.hostNames())) {
+        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> planFor(now, member);
         });

@@ -1,9 +1,9 @@
 package dev.quorate.runbooks.promise;
 
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.Picture;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -42,7 +42,7 @@ final class Mending implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        var picture = (Picture.Clear) seen.picture();
+        var health = (ClusterHealth.Clear) seen.health();
         var endpoint = seen.endpoints().getFirst().endpoint();
         var host = endpoint.address();
         var save = new Step(
@@ -67,11 +67,11 @@ final class Mending implements Runbook {
         return new Plan(
                 "mend it",
                 ask,
-                picture.id(),
+                health.id(),
                 "3.4.23",
                 seen.at(),
                 seen.fingerprint(),
-                Arithmetic.of(picture),
+                Arithmetic.of(health),
                 List.of(new HostFocus(host, UNIT, "/var/lib/etcd2")),
                 List.of(),
                 List.of(save, change));

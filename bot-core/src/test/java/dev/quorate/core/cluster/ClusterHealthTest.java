@@ -6,9 +6,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// What a look adds up to. Unknown counts as down, a contradiction as blindness.
-class PictureTest {
-    private static String why(Picture.Clear clear, int number) {
-        return clear.health().get(Scene.id(number)) instanceof Picture.Down(var why) ? why : "healthy";
+class ClusterHealthTest {
+    private static String why(ClusterHealth.Clear clear, int number) {
+        return clear.health().get(Scene.id(number)) instanceof ClusterHealth.Down(var why) ? why : "healthy";
     }
 
     private static EndpointView.Status of(EndpointView.Status was, ClusterId cluster, MemberId leader, long term) {
@@ -43,13 +43,13 @@ class PictureTest {
     @Test
     void lists_that_differ_make_blind_and_both_are_quoted() {
         var other = Scene.of(2).clear().members();
-        var picture = Scene.of(3)
+        var health = Scene.of(3)
                 .reading(2, new EndpointView.Current(41, other, List.of()))
                 .state()
-                .picture();
-        assertThat(picture)
+                .health();
+        assertThat(health)
                 .isInstanceOfSatisfying(
-                        Picture.Blind.class,
+                        ClusterHealth.Blind.class,
                         blind -> assertThat(blind.reasons())
                                 .hasSize(3)
                                 .anySatisfy(reason -> assertThat(reason)
@@ -64,9 +64,9 @@ class PictureTest {
         assertThat(Scene.of(3)
                         .reading(2, new EndpointView.Current(41, other, List.of()))
                         .state()
-                        .picture())
+                        .health())
                 .isInstanceOfSatisfying(
-                        Picture.Blind.class,
+                        ClusterHealth.Blind.class,
                         blind -> assertThat(blind.reasons())
                                 .anySatisfy(reason -> assertThat(reason)
                                         .startsWith("http://10.0.1.2:2379 lists ")
@@ -82,52 +82,53 @@ class PictureTest {
         assertThat(Scene.of(3)
                         .reading(2, new EndpointView.Current(41, renamed, List.of()))
                         .state()
-                        .picture())
-                .isInstanceOf(Picture.Clear.class);
+                        .health())
+                .isInstanceOf(ClusterHealth.Clear.class);
     }
 
     @Test
     void two_cluster_ids_make_blind_even_without_a_list_from_the_stranger() {
-        var picture = Scene.of(3)
+        var health = Scene.of(3)
                 .status(3, was -> of(was, new ClusterId(0xbadL), was.leader(), was.term()))
                 .reading(3, new EndpointView.NotCurrent("no quorum behind it"))
                 .state()
-                .picture();
-        assertThat(picture)
+                .health();
+        assertThat(health)
                 .isInstanceOfSatisfying(
-                        Picture.Blind.class,
+                        ClusterHealth.Blind.class,
                         blind -> assertThat(blind.reasons()).contains("http://10.0.1.3:2379 belongs to cluster bad."));
     }
 
     @Test
     void one_endpoint_that_denies_us_a_look_makes_blind_and_not_one_member_fewer() {
-        var picture = Scene.of(3)
+        var health = Scene.of(3)
                 .silent(3, EndpointView.Silence.DENIED, "permission denied")
                 .state()
-                .picture();
-        assertThat(picture)
-                .isEqualTo(new Picture.Blind(List.of("http://10.0.1.3:2379 lets nobody look: permission denied.")));
+                .health();
+        assertThat(health)
+                .isEqualTo(
+                        new ClusterHealth.Blind(List.of("http://10.0.1.3:2379 lets nobody look: permission denied.")));
     }
 
     @Test
     void nobody_answering_is_no_quorum_with_what_each_endpoint_said() {
-        var picture = Scene.of(2).silent(1).silent(2).state().picture();
-        assertThat(picture)
-                .isEqualTo(new Picture.NoQuorum(List.of(
+        var health = Scene.of(2).silent(1).silent(2).state().health();
+        assertThat(health)
+                .isEqualTo(new ClusterHealth.NoQuorum(List.of(
                         "http://10.0.1.1:2379: connection refused", "http://10.0.1.2:2379: connection refused")));
     }
 
     @Test
     void answering_without_a_current_read_is_no_quorum() {
-        var picture = Scene.of(3)
+        var health = Scene.of(3)
                 .silent(2)
                 .silent(3)
                 .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
                 .state()
-                .picture();
-        assertThat(picture)
+                .health();
+        assertThat(health)
                 .isInstanceOfSatisfying(
-                        Picture.NoQuorum.class,
+                        ClusterHealth.NoQuorum.class,
                         lost -> assertThat(lost.findings())
                                 .first()
                                 .isEqualTo("http://10.0.1.1:2379 answers, but it cannot read from a quorum"));
