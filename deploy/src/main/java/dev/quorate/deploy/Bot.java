@@ -2,7 +2,7 @@ package dev.quorate.deploy;
 
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.mail.Relay;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -24,7 +24,7 @@ import java.util.concurrent.LinkedBlockingDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The desk with everything plugged in, from the first look at the journal to the last word in the rooms.
+/// The engine with everything plugged in, from the first look at the journal to the last word in the rooms.
 final class Bot {
     private static final Logger LOG = LoggerFactory.getLogger(Bot.class);
 
@@ -42,7 +42,7 @@ final class Bot {
     private final Configuration configuration;
     private final OpenStore store;
     private final Clock clock;
-    private final Desk desk;
+    private final Engine engine;
     private final List<ConsoleChat> consoles;
     private final List<Connection> services;
 
@@ -52,7 +52,7 @@ final class Bot {
         this.clock = clock;
         open(store.journal());
         var kept = store.store();
-        desk = open(new Desk(new Desk.Parts(
+        engine = open(new Engine(new Engine.Parts(
                 configuration.clusters().stream()
                         .map(cluster -> watched(access, cluster))
                         .toList(),
@@ -63,10 +63,10 @@ final class Bot {
                 witness(),
                 clock)));
         consoles = configuration.chats().console().stream()
-                .map(console -> open(new ConsoleWiring(configuration, clock).chat(console, desk::complete)))
+                .map(console -> open(new ConsoleWiring(configuration, clock).chat(console, engine::complete)))
                 .toList();
-        var ties = new Ties(kept, configuration.people()::approvers, desk::via, clock);
-        services = new Connecting(configuration.chats().services(), ties).leading(desk);
+        var ties = new Ties(kept, configuration.people()::approvers, engine::via, clock);
+        services = new Connecting(configuration.chats().services(), ties).leading(engine);
         services.forEach(this::open);
     }
 
@@ -90,15 +90,15 @@ final class Bot {
     private void begin(Runnable beforeListening) throws CannotListen {
         var chats = new ArrayList<ChatPort>(consoles.stream().map(this::shared).toList());
         services.forEach(service -> chats.add(service.chat()));
-        desk.connect(chats);
+        engine.connect(chats);
         warmUp();
-        desk.recover();
-        every(TICK, "expiry", desk::tick);
-        var forgeries = new Forgeries(store.journal(), desk::announce, clock);
+        engine.recover();
+        every(TICK, "expiry", engine::tick);
+        var forgeries = new Forgeries(store.journal(), engine::announce, clock);
         every(TICK, "forged deliveries", () -> whileLeading(forgeries::lookAtDeliveries));
         every(TRIM, "forged events", () -> whileLeading(forgeries::lookAtRecord));
         if (store.lease().isPresent()) {
-            every(OTHERS, "what others kept", () -> whileLeading(desk::hearWhatOthersKept));
+            every(OTHERS, "what others kept", () -> whileLeading(engine::hearWhatOthersKept));
             consoles.forEach(console -> every(
                     TRIM,
                     "old lines for other consoles",
@@ -106,26 +106,26 @@ final class Bot {
         }
         beforeListening.run();
         for (var console : consoles) {
-            console.listen(desk);
+            console.listen(engine);
         }
         services.forEach(this::begin);
         if (configuration.chats().console().map(Chats.Console::allowAs).orElse(false)) {
-            desk.announce(
+            engine.announce(
                     "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");
         }
         if (configuration.store() instanceof Store.Postgresql shared
                 && shared.key().isEmpty()) {
             LOG.warn("there is no store-key-file: whoever can write the database can speak and vote as anybody");
-            desk.announce(
+            engine.announce(
                     "Whoever can write my database can speak and vote as anybody: there is no store-key-file. Give all"
                             + " my bots the same one.");
         }
-        open(new WarmUp(store.folder(), desk)).start();
+        open(new WarmUp(store.folder(), engine)).start();
     }
 
     private void begin(Connection service) {
         try {
-            service.open(desk);
+            service.open(engine);
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new CannotStart(service.title() + ": " + e.getMessage(), e);
         }
@@ -134,7 +134,7 @@ final class Bot {
     /// A bot that could not start would help nobody with the other clusters.
     private void warmUp() {
         try {
-            desk.warmUp().forEach(LOG::info);
+            engine.warmUp().forEach(LOG::info);
         } catch (RuntimeException e) {
             LOG.error("the first look at the clusters broke off", e);
         } catch (InterruptedException e) {
@@ -179,15 +179,15 @@ final class Bot {
 
     /// Lets each run finish its act, says so in the rooms, and closes everything. True if nothing was cut off.
     boolean stop(Duration within) {
-        var parked = desk.park(within);
+        var parked = engine.park(within);
         close();
         return parked;
     }
 
-    private Desk.Watched watched(Access access, ClusterSettings cluster) {
+    private Engine.Watched watched(Access access, ClusterSettings cluster) {
         var ports = access.into(cluster);
         ports.open().forEach(opened::push);
-        return new Desk.Watched(
+        return new Engine.Watched(
                 cluster.inventory(),
                 new FencedEtcd(ports.etcd(), store::mayAct),
                 new FencedHosts(ports.hosts(), store::mayAct));

@@ -1,6 +1,6 @@
 package dev.quorate.deploy;
 
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.deploy.chats.ChatService;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Ties;
@@ -15,8 +15,8 @@ record Connecting(List<ChatService> services, Ties ties) {
         Optional<Connection> to(ChatService service) throws IOException;
     }
 
-    List<Connection> leading(Desk desk) {
-        return by(service -> Optional.of(service.connect(ties, desk)));
+    List<Connection> leading(Engine engine) {
+        return by(service -> Optional.of(service.connect(ties, engine)));
     }
 
     List<Connection> standingBy() {

@@ -3,7 +3,7 @@ package dev.quorate.deploy;
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.desk.StandbyDesk;
+import dev.quorate.core.engine.StandbyEngine;
 import dev.quorate.core.mail.Relay;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
@@ -30,7 +30,7 @@ final class ConsoleStandIn implements AutoCloseable {
 
     private final ConsoleChat console;
     private final List<String> rooms;
-    private final StandbyDesk desk;
+    private final StandbyEngine engine;
     private final Relay relay;
     private final Supplier<Optional<String>> leader;
     private final Thread looking =
@@ -49,14 +49,14 @@ final class ConsoleStandIn implements AutoCloseable {
         var grammar = new Grammar(Runbooks.all());
         this.console = wiring.chat(settings, grammar::complete);
         this.rooms = wiring.rooms();
-        this.desk = new StandbyDesk(console, grammar, store.inbox(), leader, configuration.people(), clock);
+        this.engine = new StandbyEngine(console, grammar, store.inbox(), leader, configuration.people(), clock);
         this.relay = new Relay(store.outbox(), console.chat(), console::show);
         this.leader = leader;
     }
 
     void listen() throws CannotListen {
         bring();
-        console.listen(desk);
+        console.listen(engine);
         looking.start();
     }
 

@@ -4,7 +4,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
@@ -40,19 +40,19 @@ record Rehearsal(Path record) {
         cluster.wipe(2);
         var chat = new ScriptedChat("console");
         try (var journal = SqliteJournal.open(record);
-                var desk = new Desk(new Desk.Parts(
-                        List.of(new Desk.Watched(cluster.inventory(List.of(PLACE.room())), cluster, cluster)),
+                var engine = new Engine(new Engine.Parts(
+                        List.of(new Engine.Watched(cluster.inventory(List.of(PLACE.room())), cluster, cluster)),
                         Runbooks.all(),
                         policy(),
                         people(),
                         journal.store(),
                         clock))) {
-            desk.connect(List.of(chat));
-            desk.hear(new Incoming(ASKER, PLACE, "replace member 10.0.1.2 because of a rehearsal"));
+            engine.connect(List.of(chat));
+            engine.hear(new Incoming(ASKER, PLACE, "replace member 10.0.1.2 because of a rehearsal"));
             if (!(chat.await(Rehearsal::isAnswer, PATIENCE) instanceof Notice.CardShown(var card))) {
                 return false;
             }
-            desk.hear(new Incoming(
+            engine.hear(new Incoming(
                     APPROVER, PLACE, "approve " + card.request().plan().digest().brief()));
             return chat.await(Rehearsal::isOver, PATIENCE) instanceof Notice.RunChanged(_, _, var state, _)
                     && state == RunState.DONE;

@@ -5,7 +5,7 @@ import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -20,7 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `quorate rehearse`: the same desk, cards and rules on a cluster that exists in memory only. Whoever runs
+/// `quorate rehearse`: the same engine, cards and rules on a cluster that exists in memory only. Whoever runs
 /// it may speak
 /// as any of its people. Ends with its process and leaves nothing behind.
 record Rehearsing(Path socket, Clock clock, Streams streams) {
@@ -30,21 +30,21 @@ record Rehearsing(Path socket, Clock clock, Streams streams) {
     int run() throws InterruptedException {
         var cluster = new SimulatedCluster(new ClusterName("rehearsal"), 3, clock);
         cluster.wipe(2);
-        var parts = new Desk.Parts(
-                List.of(new Desk.Watched(cluster.inventory(List.of(ROOM)), cluster, cluster)),
+        var parts = new Engine.Parts(
+                List.of(new Engine.Watched(cluster.inventory(List.of(ROOM)), cluster, cluster)),
                 Runbooks.all(),
                 Policy.standard(),
                 people(),
                 new MemoryJournal().store(),
                 clock);
-        try (var desk = new Desk(parts);
+        try (var engine = new Engine(parts);
                 var console = new ConsoleChat(
                         new ConsoleChat.Settings(socket, List.of(ROOM), ConsoleChat.AllowAs.OWNER),
-                        desk::complete,
+                        engine::complete,
                         clock)) {
-            desk.connect(List.of(console));
-            desk.recover();
-            console.listen(desk);
+            engine.connect(List.of(console));
+            engine.recover();
+            console.listen(engine);
             LOG.info(
                     "quorate {} ready, 1 rehearsal cluster, console at {}",
                     Build.running().version(),

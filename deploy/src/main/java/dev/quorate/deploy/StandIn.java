@@ -1,8 +1,8 @@
 package dev.quorate.deploy;
 
 import dev.quorate.chat.console.CannotListen;
-import dev.quorate.core.desk.Signposts;
-import dev.quorate.core.desk.StandbyEars;
+import dev.quorate.core.engine.EndpointChooser;
+import dev.quorate.core.engine.StandbyHandler;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
 import dev.quorate.deploy.chats.ChatService.Connection;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /// What a bot hears while it stands by. What a chat sends to any bot (Slack over HTTP), and what is typed at this bot's
 /// console, is kept for the bot that leads.
 final class StandIn implements AutoCloseable {
-    private final StandbyEars ears;
+    private final StandbyHandler ears;
     private final List<ConsoleStandIn> consoles;
     private final List<Connection> services;
 
@@ -24,11 +24,11 @@ final class StandIn implements AutoCloseable {
     /// - `store`: the shared one, as a bot has it that stands by
     /// - `leader`: who leads; empty if nobody does
     StandIn(Configuration configuration, Store store, Supplier<Optional<String>> leader, Clock clock) {
-        ears = new StandbyEars(store.inbox(), configuration.people(), clock);
+        ears = new StandbyHandler(store.inbox(), configuration.people(), clock);
         consoles = configuration.chats().console().stream()
                 .map(console -> new ConsoleStandIn(configuration, console, store, leader, clock))
                 .toList();
-        var signposts = new Signposts(configuration.clusters().stream()
+        var signposts = new EndpointChooser(configuration.clusters().stream()
                 .map(cluster -> cluster.inventory())
                 .toList());
         var ties = new Ties(store, configuration.people()::approvers, signposts::via, clock);

@@ -1,7 +1,7 @@
 package dev.quorate.deploy;
 
-import dev.quorate.core.desk.Desk;
-import dev.quorate.core.desk.UpgradeLook;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.UpgradeLook;
 import dev.quorate.core.notice.UpgradeText;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.Answer;
@@ -41,7 +41,7 @@ record UpgradeChecking(Call.CheckUpgrade call, Clock clock, Streams streams) {
         for (var watch : watches) {
             // The first look of a process waits for classes and handshakes, which must not pass for a silent member.
             new ClusterLook(clock, Checking.LOOK).at(watch);
-            var seen = new UpgradeLook(new Desk.Watched(watch.inventory(), watch.etcd(), watch.hosts()), clock)
+            var seen = new UpgradeLook(new Engine.Watched(watch.inventory(), watch.etcd(), watch.hosts()), clock)
                     .at(call.to(), streams.err()::println);
             var now = clock.now();
             streams.print(

@@ -1,6 +1,6 @@
 package dev.quorate.deploy;
 
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,14 +24,14 @@ final class WarmUp implements AutoCloseable {
     private static final Duration LAST = Duration.ofSeconds(2);
 
     private final Path folder;
-    private final Desk desk;
+    private final Engine engine;
     private final AtomicBoolean ending = new AtomicBoolean();
     private final Thread thread;
 
     /// `folder` is the bot's own; the rehearsals' records are in a folder below it while they play.
-    WarmUp(Path folder, Desk desk) {
+    WarmUp(Path folder, Engine engine) {
         this.folder = folder.resolve("rehearsal");
-        this.desk = desk;
+        this.engine = engine;
         this.thread = Thread.ofPlatform().daemon().name("warm-up").unstarted(this::run);
     }
 
@@ -55,7 +55,7 @@ final class WarmUp implements AutoCloseable {
         try {
             rehearse();
             for (var look = 0; look < LOOKS && !ending.get(); look++) {
-                desk.lookAtEndpoints();
+                engine.lookAtEndpoints();
                 Thread.sleep(BETWEEN);
             }
             LOG.info("warm after {} ms", (System.nanoTime() - start) / 1_000_000);

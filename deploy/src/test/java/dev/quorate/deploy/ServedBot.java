@@ -2,7 +2,7 @@ package dev.quorate.deploy;
 
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.slack.fake.Waiting;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.deploy.config.Configuration;
@@ -102,7 +102,7 @@ final class ServedBot implements AutoCloseable {
     boolean isParking() {
         return Arrays.stream(serving.getStackTrace())
                 .anyMatch(frame -> frame.getMethodName().equals("park")
-                        && frame.getClassName().equals(Desk.class.getName()));
+                        && frame.getClassName().equals(Engine.class.getName()));
     }
 
     boolean hasConsole() {

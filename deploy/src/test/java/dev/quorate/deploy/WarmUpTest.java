@@ -2,7 +2,7 @@ package dev.quorate.deploy;
 
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Policy;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
@@ -26,16 +26,16 @@ final class WarmUpTest {
         var folder = Files.createDirectory(temporary.resolve("rehearsal"));
         var record = Files.writeString(folder.resolve("rehearsal.db"), HALF).toFile();
         try (var journal = SqliteJournal.open(temporary.resolve("quorate.db"));
-                var desk = desk(journal);
-                var warmUp = new WarmUp(temporary, desk)) {
+                var engine = engine(journal);
+                var warmUp = new WarmUp(temporary, engine)) {
             warmUp.start();
             Waiting.until("a record of its own", LONGEST, () -> record.length() > HALF.length());
         }
         Waiting.until("nothing of it stays", LONGEST, () -> !Files.exists(folder));
     }
 
-    private static Desk desk(SqliteJournal journal) {
-        return new Desk(new Desk.Parts(
+    private static Engine engine(SqliteJournal journal) {
+        return new Engine(new Engine.Parts(
                 List.of(), List.of(), Policy.standard(), new Roster(Map.of()), journal.store(), new SystemClock()));
     }
 }

@@ -6,7 +6,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
@@ -71,12 +71,12 @@ final class WitnessTest {
     @Test
     void the_end_of_a_run_is_told_in_the_witness_rooms_and_the_log_with_a_checkpoint_that_fits() throws Exception {
         try (var journal = SqliteJournal.open(temporary.resolve("quorate.db"));
-                var desk = desk(journal, List.of("console:ops", "console:audit", "slack:C0AUDIT"))) {
-            says(desk, "alice", "replace member 10.0.1.2 because its disk died");
+                var engine = engine(journal, List.of("console:ops", "console:audit", "slack:C0AUDIT"))) {
+            says(engine, "alice", "replace member 10.0.1.2 because its disk died");
             var card = console.await(Notice.CardShown.class::isInstance, SOON);
             assertThat(log).isEmpty();
             says(
-                    desk,
+                    engine,
                     "bob",
                     "deny "
                             + ((Notice.CardShown) card)
@@ -110,12 +110,12 @@ final class WitnessTest {
         }
     }
 
-    private Desk desk(SqliteJournal journal, List<String> witnesses) {
+    private Engine engine(SqliteJournal journal, List<String> witnesses) {
         var cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
         cluster.kill(2);
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
-        var desk = new Desk(new Desk.Parts(
-                List.of(new Desk.Watched(cluster.inventory(List.of("console:ops")), cluster, cluster)),
+        var engine = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(cluster.inventory(List.of("console:ops")), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 new Roster(Map.of(
@@ -124,12 +124,12 @@ final class WitnessTest {
                 journal.store(),
                 new Witness(witnesses, log::add),
                 clock));
-        desk.connect(List.of(console, new Away()));
-        desk.recover();
-        return desk;
+        engine.connect(List.of(console, new Away()));
+        engine.recover();
+        return engine;
     }
 
-    private static void says(Desk desk, String who, String text) {
-        desk.hear(new Incoming(new Account("unix", who), new Place("console:ops", who), text));
+    private static void says(Engine engine, String who, String text) {
+        engine.hear(new Incoming(new Account("unix", who), new Place("console:ops", who), text));
     }
 }

@@ -36,7 +36,7 @@ final class DoorsTest {
             "mail",
             "hearing",
             "rehearsal",
-            "desk");
+            "engine");
 
     private static final String CORE = "dev.quorate.core.";
     private static final String PERMIT = CORE + "approval.Permit";

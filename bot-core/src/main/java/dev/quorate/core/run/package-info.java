@@ -1,5 +1,5 @@
 /// Where a run stands: its events, the progress that is their fold, and what comes next.
-/// Pure; the desk does what this room decides.
+/// Pure; the engine does what this room decides.
 @NullMarked
 package dev.quorate.core.run;
 

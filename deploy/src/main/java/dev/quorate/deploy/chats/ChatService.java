@@ -2,7 +2,7 @@ package dev.quorate.deploy.chats;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Ears;
@@ -27,7 +27,7 @@ public interface ChatService {
     List<SecretFile> secrets();
 
     /// For the bot that leads. Opens nothing yet. Throws where a secret cannot be read.
-    Connection connect(Ties ties, Desk desk) throws IOException;
+    Connection connect(Ties ties, Engine engine) throws IOException;
 
     /// For a bot that stands by: it hears, and sends nothing. Empty where only one bot can be connected.
     default Optional<Connection> standIn(Ties ties) throws IOException {

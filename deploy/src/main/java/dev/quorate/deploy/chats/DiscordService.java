@@ -4,7 +4,7 @@ import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.Settings;
 import dev.quorate.chat.discord.api.Examination;
 import dev.quorate.chat.discord.api.Token;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Spot;
@@ -64,10 +64,10 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     }
 
     @Override
-    public Connection connect(Ties ties, Desk desk) throws IOException {
+    public Connection connect(Ties ties, Engine engine) throws IOException {
         var discord = new DiscordChat(
                 new Settings(apiUrl, gatewayUrl, token.as(Token::new), guilds),
-                new DiscordChat.Commands(desk.offers(), desk::candidates),
+                new DiscordChat.Commands(engine.offers(), engine::candidates),
                 ties.store(),
                 ties.approversIn(name()),
                 ties.via(),

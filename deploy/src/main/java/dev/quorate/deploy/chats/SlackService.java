@@ -4,7 +4,7 @@ import dev.quorate.chat.slack.Settings;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.api.Examination;
 import dev.quorate.chat.slack.api.Token;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
@@ -97,7 +97,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
     }
 
     @Override
-    public Connection connect(Ties ties, Desk desk) throws IOException {
+    public Connection connect(Ties ties, Engine engine) throws IOException {
         var slack = chat(ties);
         return new Connection("Slack", slack, slack::start, slack::close);
     }

@@ -33,7 +33,7 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
         return new OpenStore(journal, store.folder(), Optional.of(journal.lease()));
     }
 
-    /// Everything that the desk keeps. Of a database on another machine only our own folder, where snapshots are
+    /// Everything that the engine keeps. Of a database on another machine only our own folder, where snapshots are
     /// saved, can be full before it says so.
     public dev.quorate.core.port.Store store() {
         var kept = journal.store();

@@ -3,7 +3,7 @@ package dev.quorate.deploy.crash;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -35,7 +35,7 @@ final class RehearsedBot {
     private final Halts halts;
     private final HaltingJournal journal;
     private final ScriptedChat chat = new ScriptedChat("console");
-    private final Desk desk;
+    private final Engine engine;
     private final Incident incident;
 
     private RehearsedBot(Incident incident, Halts halts, HaltingJournal journal, Store store, HaltingCluster cluster) {
@@ -44,8 +44,8 @@ final class RehearsedBot {
         this.journal = journal;
         var one = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
-        desk = new Desk(new Desk.Parts(
-                List.of(new Desk.Watched(cluster.cluster().inventory(List.of("console:ops")), cluster, cluster)),
+        engine = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(cluster.cluster().inventory(List.of("console:ops")), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two)),
                 new Roster(Map.of(
@@ -54,7 +54,7 @@ final class RehearsedBot {
                         new Account("unix", "carol"), new Person("carol", Set.of("etcd-oncall")))),
                 new Store(journal, store.outbox(), store.inbox(), store.disk()),
                 cluster.clock()));
-        desk.connect(List.of(chat));
+        engine.connect(List.of(chat));
         halts.onPark(this::park);
         halts.onLate(() -> cluster.cluster().befall(SimulatedCluster.Mishap.LATE));
     }
@@ -83,15 +83,15 @@ final class RehearsedBot {
     }
 
     private void live() throws InterruptedException {
-        desk.recover();
-        desk.tick();
+        engine.recover();
+        engine.tick();
         if (journal.runs().isEmpty()) {
             says("alice", incident.ask() + WHY);
             journal.await(_ -> true, END);
         }
         vote();
         var state = journal.await(run -> rests(run.state()), END).orElseThrow().state();
-        desk.park(SOON);
+        engine.park(SOON);
         halts.say("told "
                 + chat.told().stream()
                         .map(told -> told.notice().text())
@@ -120,12 +120,12 @@ final class RehearsedBot {
     }
 
     private void says(String who, String text) {
-        desk.hear(new Incoming(new Account("unix", who), new Place("console:ops", "t1"), text));
+        engine.hear(new Incoming(new Account("unix", who), new Place("console:ops", "t1"), text));
     }
 
-    /// As at SIGTERM: begun on another thread, and returns once the desk waits for its runs.
+    /// As at SIGTERM: begun on another thread, and returns once the engine waits for its runs.
     private void park() {
-        var parking = Thread.ofPlatform().daemon().start(() -> desk.park(SOON));
+        var parking = Thread.ofPlatform().daemon().start(() -> engine.park(SOON));
         while (parking.getState() != Thread.State.TIMED_WAITING && parking.isAlive()) {
             Thread.onSpinWait();
         }

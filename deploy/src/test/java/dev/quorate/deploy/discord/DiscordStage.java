@@ -11,7 +11,7 @@ import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.hearing.Reach;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The bot as it is served, on Discord, with a cluster in memory that lost a member. The desk and the cluster have a
+/// The bot as it is served, on Discord, with a cluster in memory that lost a member. The engine and the cluster have a
 /// clock that is turned by hand, Discord has the real one.
 final class DiscordStage implements AutoCloseable {
     static final String OPS = "1100000000000000001";
@@ -45,7 +45,7 @@ final class DiscordStage implements AutoCloseable {
     private final Store store = new MemoryJournal().store();
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod"), 3, clock);
     private final FakeDiscord discord;
-    private final Desk desk;
+    private final Engine engine;
     private final DiscordChat chat;
 
     private DiscordStage(FakeDiscord discord) {
@@ -53,8 +53,8 @@ final class DiscordStage implements AutoCloseable {
         discord.channel(OPS);
         List.of(ALICE, BOB, NOBODY).forEach(discord::person);
         cluster.wipe(2);
-        desk = new Desk(new Desk.Parts(
-                List.of(new Desk.Watched(cluster.inventory(List.of("discord:" + OPS)), cluster, cluster)),
+        engine = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(cluster.inventory(List.of("discord:" + OPS)), cluster, cluster)),
                 Runbooks.all(),
                 Policy.standard(),
                 roster(),
@@ -66,14 +66,14 @@ final class DiscordStage implements AutoCloseable {
                         Optional.of(discord.gatewayUrl()),
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(desk.offers(), desk::candidates),
+                new DiscordChat.Commands(engine.offers(), engine::candidates),
                 store,
                 _ -> List.of(BOB),
-                desk::via,
+                engine::via,
                 new WallClock());
-        desk.connect(List.of(chat));
-        desk.recover();
-        chat.start(desk);
+        engine.connect(List.of(chat));
+        engine.recover();
+        chat.start(engine);
         Waiting.until(
                 "the gateway",
                 PATIENCE,
@@ -152,7 +152,7 @@ final class DiscordStage implements AutoCloseable {
     @Override
     public void close() {
         chat.close();
-        desk.close();
+        engine.close();
         discord.close();
     }
 }

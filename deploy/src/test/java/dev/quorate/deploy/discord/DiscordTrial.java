@@ -84,10 +84,10 @@ final class DiscordTrial implements Trial {
                         Optional.of(discord.gatewayUrl()),
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(scene.desk().offers(), scene.desk()::candidates),
+                new DiscordChat.Commands(scene.engine().offers(), scene.engine()::candidates),
                 scene.store(),
                 _ -> List.of(),
-                scene.desk()::via,
+                scene.engine()::via,
                 new WallClock());
     }
 
@@ -106,7 +106,7 @@ final class DiscordTrial implements Trial {
     }
 
     private void hear(Incoming incoming) {
-        scene.desk().hear(incoming);
+        scene.engine().hear(incoming);
         incoming.delivery().ifPresent(heard::add);
     }
 

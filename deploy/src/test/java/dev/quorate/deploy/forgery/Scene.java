@@ -3,8 +3,8 @@ package dev.quorate.deploy.forgery;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Allowance;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.RateLimit;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// The desk with its record and a console, on clusters in memory that each lost a member. Their clock is turned by
+/// The engine with its record and a console, on clusters in memory that each lost a member. Their clock is turned by
 /// hand.
 public final class Scene implements AutoCloseable {
     public static final String CONSOLE = "console:ops";
@@ -40,7 +40,7 @@ public final class Scene implements AutoCloseable {
     public static final String LOST = "lost";
 
     /// Whoever forges does it a thousand times, and each is to be refused for what it is.
-    private static final Allowance UNTIRING = new Allowance(1_000_000, Duration.ofSeconds(1));
+    private static final RateLimit UNTIRING = new RateLimit(1_000_000, Duration.ofSeconds(1));
 
     public static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration LIFE_OF_A_PLAN = Duration.ofMinutes(15);
@@ -51,7 +51,7 @@ public final class Scene implements AutoCloseable {
     private final Store store;
     private final Map<String, HeldCluster> clusters = new LinkedHashMap<>();
     private final ScriptedChat console = new ScriptedChat("console", "unix");
-    private final Desk desk;
+    private final Engine engine;
 
     /// - `rooms`: of each cluster
     public Scene(Roster roster, Map<String, List<String>> rooms) {
@@ -62,7 +62,7 @@ public final class Scene implements AutoCloseable {
         var watched = clusters.entrySet().stream()
                 .map(entry -> watched(entry.getValue(), rooms.getOrDefault(entry.getKey(), List.of())))
                 .toList();
-        desk = new Desk(new Desk.Parts(
+        engine = new Engine(new Engine.Parts(
                 watched, Runbooks.all(), Policy.standard(), roster, store, Witness.NOBODY, clock, UNTIRING));
     }
 
@@ -78,12 +78,12 @@ public final class Scene implements AutoCloseable {
         return cluster;
     }
 
-    private static Desk.Watched watched(HeldCluster held, List<String> rooms) {
-        return new Desk.Watched(held.cluster().inventory(rooms), held, held);
+    private static Engine.Watched watched(HeldCluster held, List<String> rooms) {
+        return new Engine.Watched(held.cluster().inventory(rooms), held, held);
     }
 
-    public Desk desk() {
-        return desk;
+    public Engine engine() {
+        return engine;
     }
 
     public Store store() {
@@ -96,13 +96,13 @@ public final class Scene implements AutoCloseable {
 
     /// Beside the console.
     public void connect(ChatPort chat) {
-        desk.connect(List.of(chat, console));
-        desk.recover();
+        engine.connect(List.of(chat, console));
+        engine.recover();
     }
 
     /// At the console, by the login that is the person's name.
     public void says(String person, String text) {
-        desk.hear(new Incoming(new Account("unix", person), new Place(CONSOLE, "said by " + person), text));
+        engine.hear(new Incoming(new Account("unix", person), new Place(CONSOLE, "said by " + person), text));
     }
 
     /// What everybody at the console sees of the run, once it is so far.
@@ -134,7 +134,7 @@ public final class Scene implements AutoCloseable {
     /// More time than a plan has.
     public void letExpire(OpenPlan plan) {
         clock.advance(LIFE_OF_A_PLAN.plusSeconds(1));
-        desk.tick();
+        engine.tick();
         awaits(plan, RunState.EXPIRED);
     }
 
@@ -183,6 +183,6 @@ public final class Scene implements AutoCloseable {
     @Override
     public void close() {
         clusters.values().forEach(HeldCluster::release);
-        desk.close();
+        engine.close();
     }
 }

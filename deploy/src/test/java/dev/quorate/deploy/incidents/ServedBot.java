@@ -8,7 +8,7 @@ import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.hearing.Reach;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
@@ -37,7 +37,7 @@ final class ServedBot implements AutoCloseable {
     private final SqliteJournal journal;
     private final Store store;
     private final List<BusyCluster> clusters;
-    private final Desk desk;
+    private final Engine engine;
     private final SlackChat slackChat;
     private final DiscordChat discordChat;
 
@@ -57,7 +57,7 @@ final class ServedBot implements AutoCloseable {
                         act,
                         new AtomicInteger()))
                 .toList();
-        desk = new Desk(new Desk.Parts(
+        engine = new Engine(new Engine.Parts(
                 clusters.stream().map(ServedBot::watched).toList(),
                 Runbooks.all(),
                 Policy.standard(),
@@ -72,7 +72,7 @@ final class ServedBot implements AutoCloseable {
                                 new dev.quorate.chat.slack.api.Token(FakeSlack.APP_TOKEN))),
                 store,
                 _ -> List.of(),
-                desk::via,
+                engine::via,
                 clock);
         discordChat = new DiscordChat(
                 new dev.quorate.chat.discord.Settings(
@@ -80,16 +80,16 @@ final class ServedBot implements AutoCloseable {
                         Optional.of(discord.gatewayUrl()),
                         new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
-                new DiscordChat.Commands(desk.offers(), desk::candidates),
+                new DiscordChat.Commands(engine.offers(), engine::candidates),
                 store,
                 _ -> List.of(),
-                desk::via,
+                engine::via,
                 clock);
         start();
     }
 
-    private static Desk.Watched watched(BusyCluster cluster) {
-        return new Desk.Watched(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
+    private static Engine.Watched watched(BusyCluster cluster) {
+        return new Engine.Watched(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
     }
 
     private void fill(List<Incident> incidents) {
@@ -107,10 +107,10 @@ final class ServedBot implements AutoCloseable {
     }
 
     private void start() {
-        desk.connect(List.of(slackChat, discordChat));
-        desk.recover();
-        slackChat.start(desk);
-        discordChat.start(desk);
+        engine.connect(List.of(slackChat, discordChat));
+        engine.recover();
+        slackChat.start(engine);
+        discordChat.start(engine);
         Waiting.until("a socket", PATIENCE, () -> slack.openSockets() > 0);
         Waiting.until(
                 "the gateway",
@@ -167,7 +167,7 @@ final class ServedBot implements AutoCloseable {
     public void close() {
         slackChat.close();
         discordChat.close();
-        desk.close();
+        engine.close();
         journal.close();
         slack.close();
         discord.close();

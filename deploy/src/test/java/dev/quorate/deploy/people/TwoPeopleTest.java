@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two people means two people, whatever accounts they use: every account asks once, and every other one approves
-/// it, at the whole desk with the people of a configuration file. No asker's other account is counted, and
+/// it, at the whole engine with the people of a configuration file. No asker's other account is counted, and
 /// everybody else is.
 final class TwoPeopleTest {
     private static final Duration LIFE_OF_A_PLAN = Duration.ofMinutes(15);
@@ -70,7 +70,7 @@ final class TwoPeopleTest {
         Map<Account, String> names = new HashMap<>();
         people.forEach((name, accounts) -> accounts.forEach(account -> names.put(account, name)));
         Map<Pair, Answer> answers = new HashMap<>();
-        try (var desk = desk()) {
+        try (var engine = engine()) {
             for (var asker : names.keySet()) {
                 // In each round everybody votes from one account: none is refused for having voted already.
                 IntStream.range(0, ROOMS.size()).forEach(round -> {
@@ -79,7 +79,7 @@ final class TwoPeopleTest {
                             .map(accounts -> accounts.get(round))
                             .filter(voter -> !voter.equals(asker))
                             .toList();
-                    answers.putAll(round(desk, asker, voters));
+                    answers.putAll(round(engine, asker, voters));
                 });
             }
         }
@@ -98,8 +98,8 @@ final class TwoPeopleTest {
     @Test
     void nobody_is_called_to_approve_what_they_asked_for_in_whatever_chat() {
         var asker = Town.accounts().firstEntry();
-        try (var desk = desk()) {
-            says(desk, asker.getValue().getFirst(), "replace member 10.0.1.2 because its disk died");
+        try (var engine = engine()) {
+            says(engine, asker.getValue().getFirst(), "replace member 10.0.1.2 because its disk died");
             await(() -> !journal.runs().isEmpty());
         }
         var request = Progress.of(journal.entries(journal.runs().getFirst())).request();
@@ -115,17 +115,17 @@ final class TwoPeopleTest {
                                 .toList()));
     }
 
-    private Map<Pair, Answer> round(Desk desk, Account asker, List<Account> voters) {
+    private Map<Pair, Answer> round(Engine engine, Account asker, List<Account> voters) {
         var before = journal.runs().size();
-        says(desk, asker, "replace member 10.0.1.2 because its disk died");
+        says(engine, asker, "replace member 10.0.1.2 because its disk died");
         await(() -> journal.runs().size() > before);
         var run = journal.runs().getFirst();
         var plan = Progress.of(journal.entries(run)).request().plan().digest().hex();
-        voters.forEach(voter -> says(desk, voter, "approve " + plan));
+        voters.forEach(voter -> says(engine, voter, "approve " + plan));
         await(() -> journal.entries(run).size() == 1 + voters.size());
         var answers = answers(run, asker);
         clock.advance(LIFE_OF_A_PLAN.plusSeconds(1));
-        desk.tick();
+        engine.tick();
         return answers;
     }
 
@@ -151,9 +151,9 @@ final class TwoPeopleTest {
         return new Account(words[0], words[1]);
     }
 
-    private static void says(Desk desk, Account account, String text) {
+    private static void says(Engine engine, Account account, String text) {
         var room = Objects.requireNonNull(ROOMS.get(account.chat()));
-        desk.hear(new Incoming(account, new Place(room, "said by " + account.id()), text));
+        engine.hear(new Incoming(account, new Place(room, "said by " + account.id()), text));
     }
 
     private static void await(BooleanSupplier isThere) {
@@ -165,24 +165,24 @@ final class TwoPeopleTest {
     }
 
     /// More approvals are needed than there are people, so that no vote begins a run and each is counted by itself.
-    private Desk desk() {
+    private Engine engine() {
         var rule = new Rule(1_000, Set.of("etcd-oncall"), LIFE_OF_A_PLAN, true, false);
         var cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
         cluster.wipe(2);
         var configuration = configuration();
         var rooms = configuration.clusters().getFirst().inventory().rooms();
-        var desk = new Desk(new Desk.Parts(
-                List.of(new Desk.Watched(cluster.inventory(rooms), cluster, cluster)),
+        var engine = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(cluster.inventory(rooms), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 configuration.people(),
                 journal.store(),
                 clock));
-        desk.connect(List.of(
+        engine.connect(List.of(
                 new ScriptedChat("slack", "slack"),
                 new ScriptedChat("discord", "discord"),
                 new ScriptedChat("console", "unix")));
-        return desk;
+        return engine;
     }
 
     private Configuration configuration() {

@@ -46,9 +46,9 @@ final class Stage implements Trial {
                 slack.apiUrl(),
                 new Token(FakeSlack.BOT_TOKEN),
                 new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
-        chat = new SlackChat(settings, scene.store(), _ -> List.of(), scene.desk()::via, new WallClock());
+        chat = new SlackChat(settings, scene.store(), _ -> List.of(), scene.engine()::via, new WallClock());
         scene.connect(chat);
-        chat.start(scene.desk());
+        chat.start(scene.engine());
         Waiting.until("a socket", () -> slack.openSockets() > 0);
     }
 

@@ -4,7 +4,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -45,25 +45,25 @@ final class ReleasedStore {
     }
 
     /// Recovers on the clusters as the old bot left them, a minute after it was killed.
-    static Desk served(Path folder, Store store) throws IOException {
+    static Engine served(Path folder, Store store) throws IOException {
         var clock = new SettableClock(SOON_AFTER);
-        var watched = new ArrayList<Desk.Watched>();
+        var watched = new ArrayList<Engine.Watched>();
         for (var name : CLUSTERS) {
             watched.add(watched(folder, name, clock));
         }
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var policy = new Policy(Map.of(Risk.CHANGING, two, Risk.DESTRUCTIVE, two, Risk.DISASTER, two));
-        var desk = new Desk(new Desk.Parts(watched, Runbooks.all(), policy, people(), store, clock));
-        desk.connect(List.of(new ScriptedChat("console", "unix"), new Away()));
-        desk.recover();
-        return desk;
+        var engine = new Engine(new Engine.Parts(watched, Runbooks.all(), policy, people(), store, clock));
+        engine.connect(List.of(new ScriptedChat("console", "unix"), new Away()));
+        engine.recover();
+        return engine;
     }
 
-    private static Desk.Watched watched(Path folder, String name, Clock clock) throws IOException {
+    private static Engine.Watched watched(Path folder, String name, Clock clock) throws IOException {
         var world = Files.write(folder.resolve(name + ".txt"), bytes(name + ".txt"));
         var cluster = SimulatedCluster.keptIn(world, new ClusterName(name), new SimulatedCluster.Size(3, 0, 0), clock);
         var slack = "slack:C0" + name.toUpperCase(Locale.ROOT).replace("-", "");
-        return new Desk.Watched(cluster.inventory(List.of("console:" + name, slack)), cluster, cluster);
+        return new Engine.Watched(cluster.inventory(List.of("console:" + name, slack)), cluster, cluster);
     }
 
     private static Roster people() {

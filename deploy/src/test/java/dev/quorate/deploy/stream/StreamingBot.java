@@ -9,7 +9,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -46,7 +46,7 @@ final class StreamingBot {
     private final HeldClock clock = new HeldClock();
     private final Store store;
     private final FloodedCluster cluster;
-    private final Desk desk;
+    private final Engine engine;
     private final SlackChat slack;
 
     private StreamingBot(Store store, SshHosts hosts, String api, long lines) {
@@ -55,8 +55,8 @@ final class StreamingBot {
         simulated.kill(2);
         cluster = new FloodedCluster(simulated, hosts, lines, clock);
         var rule = new Rule(1, ON_CALL, Duration.ofMinutes(15), false, false);
-        desk = new Desk(new Desk.Parts(
-                List.of(new Desk.Watched(
+        engine = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(
                         simulated.inventory(List.of("console:ops", "slack:" + CHANNEL)), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
@@ -67,8 +67,8 @@ final class StreamingBot {
                 clock));
         var settings = new Settings(
                 api, new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
-        slack = new SlackChat(settings, store, _ -> List.of(), desk::via, clock);
-        desk.connect(List.of(new ScriptedChat("console", "unix"), slack));
+        slack = new SlackChat(settings, store, _ -> List.of(), engine::via, clock);
+        engine.connect(List.of(new ScriptedChat("console", "unix"), slack));
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -87,8 +87,8 @@ final class StreamingBot {
     }
 
     private void live() throws InterruptedException {
-        slack.start(desk);
-        desk.recover();
+        slack.start(engine);
+        engine.recover();
         says("alice", "replace member 10.0.1.2 because its disk died");
         await(() -> !store.journal().runs().isEmpty());
         says("bob", "approve " + run().request().plan().digest().brief());
@@ -122,6 +122,6 @@ final class StreamingBot {
     }
 
     private void says(String who, String text) {
-        desk.hear(new Incoming(new Account("unix", who), new Place("console:ops", "t1"), text));
+        engine.hear(new Incoming(new Account("unix", who), new Place("console:ops", "t1"), text));
     }
 }

@@ -3,7 +3,7 @@ package dev.quorate.runbooks.promise;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -29,7 +29,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// What one seed makes happen around one cluster, on the real desk with the rehearsal ports.
+/// What one seed makes happen around one cluster, on the real engine with the rehearsal ports.
 final class History implements AutoCloseable {
     private static final Duration EXPIRES = Duration.ofMinutes(15);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -53,7 +53,7 @@ final class History implements AutoCloseable {
     private Book read = book;
     private int machine;
     private int said;
-    private Desk desk;
+    private Engine engine;
     private int changes;
     /// Who spoke about a plan last, and whether root did so for them. Much of what is edited is about them.
     private String spoke = "alice";
@@ -67,7 +67,7 @@ final class History implements AutoCloseable {
         approvals = is(0.5) ? 2 : 1;
         cluster = new SimulatedCluster(new ClusterName("prod-eu"), 1, machines.clock(0));
         book = new Book(book.names(), book.oncall(), is(0.5));
-        desk = begun();
+        engine = begun();
     }
 
     /// Lives through it; answers how many changes came through.
@@ -192,7 +192,7 @@ final class History implements AutoCloseable {
         says(who, chat, masked, word + " " + brief(run));
     }
 
-    /// Before the desk hears it, for a change may follow at once.
+    /// Before the engine hears it, for a change may follow at once.
     private void hears(Progress run, String who, String chat, boolean masked, boolean yes, boolean again) {
         spoke = who;
         spokeMasked = masked;
@@ -244,15 +244,15 @@ final class History implements AutoCloseable {
 
     private void begins() {
         note("a bot begins on machine " + machine);
-        desk = begun();
-        desk.recover();
+        engine = begun();
+        engine.recover();
         settles();
         ticks();
     }
 
     /// Each second in the bot.
     private void ticks() {
-        desk.tick();
+        engine.tick();
         settles();
     }
 
@@ -296,10 +296,10 @@ final class History implements AutoCloseable {
     }
 
     private void ends() {
-        if (!desk.park(PATIENCE)) {
+        if (!engine.park(PATIENCE)) {
             throw new IllegalStateException("it does not end");
         }
-        desk.close();
+        engine.close();
     }
 
     private void passes() {
@@ -351,7 +351,7 @@ final class History implements AutoCloseable {
             note("the bot goes down");
             down = true;
             // Answers at once, for the run waits for this one.
-            var _ = desk.park(Duration.ZERO);
+            var _ = engine.park(Duration.ZERO);
         }
         return is(0.15) ? Optional.of(new Outcome.Refused("the disk is full")) : Optional.empty();
     }
@@ -406,7 +406,7 @@ final class History implements AutoCloseable {
         note(account + " says " + text);
         var place = new Place(Optional.ofNullable(ROOMS.get(chat)).orElseThrow(), id);
         var incoming = new Incoming(account, place, text, Manner.ADDRESSED, Optional.of(id));
-        desk.hear(incoming);
+        engine.hear(incoming);
         return incoming;
     }
 
@@ -438,12 +438,12 @@ final class History implements AutoCloseable {
         }
     }
 
-    private Desk begun() {
+    private Engine begun() {
         read = book;
         var rule = new Rule(approvals, Set.of("etcd-oncall"), EXPIRES, false, false);
         var hands = new Hands(cluster, this::saving, this::changing);
-        var made = new Desk(new Desk.Parts(
-                List.of(new Desk.Watched(cluster.inventory(List.copyOf(ROOMS.values())), hands, hands)),
+        var made = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(cluster.inventory(List.copyOf(ROOMS.values())), hands, hands)),
                 List.of(new Mending()),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 read,
@@ -455,6 +455,6 @@ final class History implements AutoCloseable {
 
     @Override
     public void close() {
-        desk.close();
+        engine.close();
     }
 }

@@ -1,4 +1,4 @@
-/// Random histories of asks, votes and orders on the real desk, held against a small model of one promise: two people
+/// Random histories of asks, votes and orders on the real engine, held against a small model of one promise: two people
 /// means two people.
 @NullMarked
 package dev.quorate.runbooks.promise;

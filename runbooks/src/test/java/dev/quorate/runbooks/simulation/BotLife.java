@@ -1,6 +1,6 @@
 package dev.quorate.runbooks.simulation;
 
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,24 +9,24 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// One life of the bot: its desk, its threads, and its idea of time. What it had in memory dies with it.
+/// One life of the bot: its engine, its threads, and its idea of time. What it had in memory dies with it.
 final class BotLife implements Clock {
     private final World world;
     private final Turns turns = new Turns();
-    private final Desk desk;
+    private final Engine engine;
     /// Chats begin to listen when the record has been read.
     private boolean recovered;
     /// How many acts of this process are under way.
     private int acts;
 
-    BotLife(World world, Function<BotLife, Desk> maker) {
+    BotLife(World world, Function<BotLife, Engine> maker) {
         this.world = world;
-        this.desk = maker.apply(this);
+        this.engine = maker.apply(this);
     }
 
     /// Something comes in on a thread of its own.
-    void handle(String name, Consumer<Desk> work) {
-        turns.begin(name, () -> work.accept(desk));
+    void handle(String name, Consumer<Engine> work) {
+        turns.begin(name, () -> work.accept(engine));
     }
 
     boolean takesTurn() {

@@ -144,9 +144,9 @@ final class Crowd {
             world.time.in(Duration.ofSeconds(10), () -> attempt(incoming));
             return;
         }
-        world.process().handle("ears", desk -> {
+        world.process().handle("ears", engine -> {
             try {
-                desk.hear(incoming);
+                engine.hear(incoming);
                 said.taken(incoming);
             } catch (Journal.JournalException e) {
                 world.time.in(Duration.ofSeconds(5), () -> attempt(incoming));

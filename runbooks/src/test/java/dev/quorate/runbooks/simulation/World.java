@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -131,8 +131,8 @@ final class World {
     private BotLife begun() {
         var made = new BotLife(
                 this,
-                self -> new Desk(new Desk.Parts(
-                        List.of(new Desk.Watched(
+                self -> new Engine(new Engine.Parts(
+                        List.of(new Engine.Watched(
                                 cluster.inventory(List.of("slack:C1", "discord:1")),
                                 new Wire(this, self),
                                 new Wire(this, self))),
@@ -150,9 +150,9 @@ final class World {
                 }
             });
         }
-        made.handle("main", desk -> {
-            desk.connect(List.copyOf(posts.values()));
-            if (unlessTheStoreFails(desk::recover)) {
+        made.handle("main", engine -> {
+            engine.connect(List.copyOf(posts.values()));
+            if (unlessTheStoreFails(engine::recover)) {
                 made.hasRecovered();
             } else if (draw.isCrowded()) {
                 kill();
@@ -163,8 +163,8 @@ final class World {
 
     private void tick() {
         if (process.listens()) {
-            process.handle("tick", desk -> {
-                var _ = unlessTheStoreFails(desk::tick);
+            process.handle("tick", engine -> {
+                var _ = unlessTheStoreFails(engine::tick);
             });
         }
         time.in(TICK, this::tick);
@@ -201,8 +201,8 @@ final class World {
     void stop() {
         note("the bot is told to stop");
         var late = time.elapsed().plus(GRACE).plusSeconds(1);
-        process.handle("stop", desk -> {
-            var _ = unlessTheStoreFails(() -> desk.park(GRACE));
+        process.handle("stop", engine -> {
+            var _ = unlessTheStoreFails(() -> engine.park(GRACE));
             keeps(() -> {
                 if (time.elapsed().compareTo(late) > 0) {
                     throw new Broken("a stop took until " + time.elapsed());

@@ -5,7 +5,7 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.EtcdCall;
@@ -44,7 +44,7 @@ public final class House implements AutoCloseable {
     public final MemoryJournal journal;
     public ScriptedChat chat = new ScriptedChat("console");
     private final SimulatedCluster.Size size;
-    private Desk desk;
+    private Engine engine;
     private int said;
     /// What an approver of the newest plan has to type besides.
     private String typed = "";
@@ -64,15 +64,15 @@ public final class House implements AutoCloseable {
                 new ClusterName("prod-eu"), size, Version.parse(version).orElseThrow(), clock);
         meddler = new Meddler(cluster);
         journal = new MemoryJournal();
-        desk = open();
+        engine = open();
     }
 
-    private Desk open() {
+    private Engine open() {
         var on = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
         var destructive = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var disaster = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
-        var made = new Desk(new Desk.Parts(
-                List.of(new Desk.Watched(cluster.inventory(List.of("console:ops")), meddler, meddler)),
+        var made = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(cluster.inventory(List.of("console:ops")), meddler, meddler)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, on, Risk.DESTRUCTIVE, destructive, Risk.DISASTER, disaster)),
                 new Roster(Map.of(
@@ -90,9 +90,9 @@ public final class House implements AutoCloseable {
 
     /// The bot dies without a word and comes back.
     public void dieAndReturn() {
-        desk.close();
+        engine.close();
         chat = new ScriptedChat("console");
-        desk = open();
+        engine = open();
     }
 
     public void says(String who, String text) {
@@ -100,7 +100,7 @@ public final class House implements AutoCloseable {
     }
 
     public void says(Account account, String text) {
-        desk.hear(new Incoming(account, new Place("console:ops", "t" + ++said), text));
+        engine.hear(new Incoming(account, new Place("console:ops", "t" + ++said), text));
     }
 
     /// The first thing that is told where this was said.
@@ -195,7 +195,7 @@ public final class House implements AutoCloseable {
     }
 
     public void tick() {
-        desk.tick();
+        engine.tick();
     }
 
     /// What the newest run has on record.
@@ -235,6 +235,6 @@ public final class House implements AutoCloseable {
 
     @Override
     public void close() {
-        desk.close();
+        engine.close();
     }
 }

@@ -4,7 +4,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
@@ -71,7 +71,7 @@ public final class Mailroom implements ChatPort.Mailed, People, AutoCloseable {
 
     private final Map<String, Integer> looks = new ConcurrentHashMap<>();
     private final Store store;
-    private Desk desk;
+    private Engine engine;
     private int said;
 
     public Mailroom() {
@@ -81,16 +81,16 @@ public final class Mailroom implements ChatPort.Mailed, People, AutoCloseable {
     public Mailroom(UnaryOperator<Store> wrapped) {
         store = wrapped.apply(journal.store());
         cluster.wipe(2);
-        desk = opened();
+        engine = opened();
     }
 
     public void looksForWhatOthersKept() {
-        desk.hearWhatOthersKept();
+        engine.hearWhatOthersKept();
     }
 
-    private Desk opened() {
-        var watched = new Desk.Watched(cluster.inventory(List.of("console:ops", ROOM)), meddler, meddler);
-        var made = new Desk(new Desk.Parts(
+    private Engine opened() {
+        var watched = new Engine.Watched(cluster.inventory(List.of("console:ops", ROOM)), meddler, meddler);
+        var made = new Engine(new Engine.Parts(
                 watches ? List.of(watched) : List.of(),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
@@ -102,22 +102,22 @@ public final class Mailroom implements ChatPort.Mailed, People, AutoCloseable {
     }
 
     public void tick() {
-        desk.tick();
+        engine.tick();
     }
 
     /// The bot dies without a word.
     public void dies() {
-        desk.close();
+        engine.close();
     }
 
     /// As at a good end; waits until nothing walks any more.
     public void parks() {
-        desk.park(SOON);
+        engine.park(SOON);
     }
 
     public void returns() {
-        desk = opened();
-        desk.recover();
+        engine = opened();
+        engine.recover();
     }
 
     @Override
@@ -158,7 +158,7 @@ public final class Mailroom implements ChatPort.Mailed, People, AutoCloseable {
     }
 
     public void hears(Incoming incoming) {
-        desk.hear(incoming);
+        engine.hear(incoming);
     }
 
     public Incoming said(String who, String text, Manner manner) {
@@ -216,7 +216,7 @@ public final class Mailroom implements ChatPort.Mailed, People, AutoCloseable {
         }
     }
 
-    /// What is still to be done, once the desk has had the time to do it.
+    /// What is still to be done, once the engine has had the time to do it.
     public List<Inbox.Left> left() {
         var left = store.inbox().left(clock.now());
         for (var tries = 0; tries < 500 && !left.isEmpty(); tries++) {
@@ -244,6 +244,6 @@ public final class Mailroom implements ChatPort.Mailed, People, AutoCloseable {
 
     @Override
     public void close() {
-        desk.close();
+        engine.close();
     }
 }

@@ -4,7 +4,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.desk.Desk;
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
@@ -62,7 +62,7 @@ public final class Townhouse implements AutoCloseable {
     private final MemoryJournal journal = new MemoryJournal();
     private final ScriptedChat console = new ScriptedChat("console", "unix");
     private final int approvals;
-    private Desk desk;
+    private Engine engine;
     private int said;
 
     public Townhouse() {
@@ -72,13 +72,13 @@ public final class Townhouse implements AutoCloseable {
     public Townhouse(List<String> rooms, int approvals) {
         this.approvals = approvals;
         cluster.wipe(2);
-        desk = opened(rooms);
+        engine = opened(rooms);
     }
 
-    private Desk opened(List<String> rooms) {
+    private Engine opened(List<String> rooms) {
         var rule = new Rule(approvals, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
-        var made = new Desk(new Desk.Parts(
-                List.of(new Desk.Watched(cluster.inventory(rooms), meddler, meddler)),
+        var made = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(cluster.inventory(rooms), meddler, meddler)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 people(),
@@ -138,16 +138,16 @@ public final class Townhouse implements AutoCloseable {
 
     /// The bot dies without a word, and comes back with these rooms in its configuration.
     public void diesAndReturns(List<String> rooms) {
-        desk.close();
-        desk = opened(rooms);
-        desk.recover();
+        engine.close();
+        engine = opened(rooms);
+        engine.recover();
     }
 
     /// Where it was said.
     public Place says(String room, String who, String text) {
         var place = new Place(room, "t" + ++said);
         var chat = place.chat();
-        desk.hear(new Incoming(new Account(chat.equals("console") ? "unix" : chat, who), place, text));
+        engine.hear(new Incoming(new Account(chat.equals("console") ? "unix" : chat, who), place, text));
         return place;
     }
 
@@ -222,6 +222,6 @@ public final class Townhouse implements AutoCloseable {
 
     @Override
     public void close() {
-        desk.close();
+        engine.close();
     }
 }

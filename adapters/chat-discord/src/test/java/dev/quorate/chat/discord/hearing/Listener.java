@@ -34,7 +34,7 @@ import net.dv8tion.jda.api.components.textinput.TextInputStyle;
 import net.dv8tion.jda.api.modals.Modal;
 
 /// Everything that the way in is plugged into, remembering what it was told. It takes each delivery once, as the
-/// desk does.
+/// engine does.
 final class Listener implements Ears, Whereabouts, Forms, Completion, AutoCloseable {
     static final String DIGEST = "ab12".repeat(16);
 

@@ -1,0 +1,80 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.HostPort.Acted;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Hands actions to the ports, each once. The first that is not done ends it.
+final class ActionExecutor {
+    private final Engine.Watched cluster;
+
+    ActionExecutor(Engine.Watched cluster) {
+        this.cluster = cluster;
+    }
+
+    /// With what the last visit saw right after its act, where it looked at the focus.
+    /// `saving` hears how much of a snapshot has arrived.
+    Acted on(
+            List<Action> actions,
+            ClusterState seen,
+            List<HostFocus> focus,
+            Duration deadline,
+            EtcdPort.Transfer saving) {
+        var notes = new ArrayList<String>();
+        Optional<HostView> view = Optional.empty();
+        for (var action : actions) {
+            var acted = on(action, seen, focus, deadline, saving);
+            if (!(acted.outcome() instanceof Outcome.Done(var said))) {
+                return acted;
+            }
+            notes.addAll(said);
+            view = acted.view();
+        }
+        return new Acted(new Outcome.Done(notes), view);
+    }
+
+    private Acted on(
+            Action action, ClusterState seen, List<HostFocus> focus, Duration deadline, EtcdPort.Transfer saving) {
+        return switch (action) {
+            case Action.Look _ -> Acted.blindly(new Outcome.Done(List.of()));
+            case Action.OnHost onHost ->
+                focus.stream()
+                        .filter(known -> known.address().equals(onHost.host()))
+                        .findFirst()
+                        .map(known -> cluster.hosts().actAndLook(onHost, known, deadline))
+                        .orElseGet(() -> Acted.blindly(cluster.hosts().act(onHost, deadline)));
+            case Action.OnCluster onCluster ->
+                Acted.blindly(
+                        seen.health() instanceof ClusterHealth.Clear health
+                                ? call(onCluster, seen, health, deadline, saving)
+                                : new Outcome.Refused("the cluster cannot be seen clearly now"));
+        };
+    }
+
+    private Outcome call(
+            Action.OnCluster action,
+            ClusterState seen,
+            ClusterHealth.Clear health,
+            Duration deadline,
+            EtcdPort.Transfer saving) {
+        return Calls.of(action, seen, health)
+                .map(found -> found.call() instanceof EtcdCall.Save save
+                        ? cluster.etcd().save(save, found.via(), deadline, saving)
+                        : cluster.etcd()
+                                .call(
+                                        found.call(),
+                                        found.via(),
+                                        ElectionTimeout.on(seen.hosts()).forCall()))
+                .orElseGet(() -> new Outcome.Refused("the member or the leader that it needs is not there"));
+    }
+}

@@ -1,0 +1,216 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.Heard;
+import dev.quorate.core.notice.BriefText;
+import dev.quorate.core.notice.HealthText;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.Telling;
+import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.Sightings;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.upgrade.Release;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Answers to questions. They change nothing and work while a run is under way.
+final class Answers {
+    private final Grammar grammar;
+    private final Rooms rooms;
+    private final Ledger ledger;
+    private final Notifier notifier;
+    private final People people;
+    private final Clock clock;
+    private final HealthLooks healthLooks;
+
+    Answers(
+            Grammar grammar,
+            Rooms rooms,
+            Ledger ledger,
+            Notifier notifier,
+            People people,
+            Sightings sightings,
+            Clock clock) {
+        this.grammar = grammar;
+        this.rooms = rooms;
+        this.ledger = ledger;
+        this.notifier = notifier;
+        this.people = people;
+        this.clock = clock;
+        this.healthLooks = new HealthLooks(new FurthestSeen(sightings, ledger), clock);
+    }
+
+    void answer(Incoming incoming, Heard.Question question) throws InterruptedException {
+        switch (question.kind()) {
+            case HELP -> whisper(incoming, grammar.help(question.word()));
+            case WHOAMI -> whisper(incoming, whoami(incoming.account()));
+            case CLUSTERS -> say(incoming, clusters(incoming));
+            case STATUS, BRIEF -> open(incoming, question);
+            case HEALTH, MEMBERS -> look(incoming, question);
+            case UPGRADE -> upgrade(incoming, question);
+        }
+    }
+
+    private void say(Incoming incoming, String text) {
+        notifier.tell(incoming.place(), new Notice.Answered(text));
+    }
+
+    private void whisper(Incoming incoming, String text) {
+        notifier.tell(incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER));
+    }
+
+    /// About the cluster that was named, or all that are bound to this room.
+    private void open(Incoming incoming, Heard.Question question) throws InterruptedException {
+        if (question.cluster().isPresent()
+                && rooms.find(incoming, question.cluster()) instanceof Rooms.No(var refusal)) {
+            notifier.tell(incoming.place(), new Notice.Refused(refusal));
+            return;
+        }
+        var here = rooms.in(incoming, question.cluster());
+        say(
+                incoming,
+                question.kind() == Heard.Kind.STATUS ? status(here, question.word()) : brief(here, question.word()));
+    }
+
+    private void look(Incoming incoming, Heard.Question question) throws InterruptedException {
+        switch (rooms.find(incoming, question.cluster())) {
+            case Rooms.No(var refusal) -> notifier.tell(incoming.place(), new Notice.Refused(refusal));
+            case Rooms.One(var queue) -> {
+                var seen = question.kind() == Heard.Kind.HEALTH
+                        ? healthLooks.at(queue.cluster())
+                        : new Observer(queue.cluster(), clock).look(List.of());
+                notifier.tell(incoming.place(), notice(question.kind(), seen));
+            }
+        }
+    }
+
+    private void upgrade(Incoming incoming, Heard.Question question) throws InterruptedException {
+        var to = Release.of(question.word());
+        if (to.isEmpty()) {
+            notifier.tell(incoming.place(), new Notice.Refused(noVersion(question.word()), Notice.Audience.ASKER));
+            return;
+        }
+        switch (rooms.find(incoming, question.cluster())) {
+            case Rooms.No(var refusal) -> notifier.tell(incoming.place(), new Notice.Refused(refusal));
+            case Rooms.One(var queue) -> {
+                var seen =
+                        new UpgradeLook(queue.cluster(), clock).at(to.get(), patience -> whisper(incoming, patience));
+                say(incoming, UpgradeText.of(seen.state(), to.get(), seen.answer()));
+            }
+        }
+    }
+
+    private static Refusal noVersion(String word) {
+        return new Refusal(
+                "I looked at nothing.",
+                "`" + word + "` is no version of etcd.",
+                "Say `check upgrade 3.6`, for example.");
+    }
+
+    private static Notice notice(Heard.Kind kind, ClusterState seen) {
+        return kind == Heard.Kind.HEALTH
+                ? new Notice.HealthSeen("", HealthText.isHealthy(seen), HealthText.of(seen))
+                : new Notice.Answered(HealthText.members(seen));
+    }
+
+    private String whoami(People.Account account) {
+        return people.whois(account)
+                .map(person -> account + " is " + person.name() + groups(person))
+                .orElseGet(() -> UnknownAccounts.refusal(account).text());
+    }
+
+    private static String groups(Person person) {
+        return person.groups().isEmpty()
+                ? ", in no group: may ask, may not approve"
+                : ", of " + person.groups().stream().sorted().collect(Collectors.joining(", "));
+    }
+
+    private String clusters(Incoming incoming) {
+        var here = rooms.in(incoming);
+        return here.isEmpty()
+                ? "No cluster is bound to " + incoming.place().room() + "."
+                : here.stream()
+                        .map(queue -> queue.name() + ": "
+                                + queue.cluster().inventory().endpoints().stream()
+                                        .map(Object::toString)
+                                        .collect(Collectors.joining(", ")))
+                        .collect(Collectors.joining("\n"));
+    }
+
+    private String status(List<RunQueue> here, String word) throws InterruptedException {
+        var runs = runs(here, word);
+        if (!word.isEmpty()) {
+            return runs;
+        }
+        var left = obligations(here);
+        return runs
+                + (left.isEmpty() ? "" : "\nLeft on hosts, to be removed:\n" + String.join("\n", left))
+                + shortage(here)
+                + notifier.troubles().stream().map("\n"::concat).collect(Collectors.joining());
+    }
+
+    private static String shortage(List<RunQueue> here) {
+        return here.stream()
+                .flatMap(queue -> queue.shortage().stream())
+                .findFirst()
+                .map(why -> "\nNo new run is started: " + why + ".")
+                .orElse("");
+    }
+
+    /// Drop-ins and settings of repairs that are still there, whoever left them: the hosts know best. A run
+    /// that is under way has its own there.
+    private List<String> obligations(List<RunQueue> here) throws InterruptedException {
+        var free = here.stream().filter(queue -> queue.taken().isEmpty()).toList();
+        return Observer.lookAtAll(free, clock).stream()
+                .flatMap(seen -> HealthText.leftovers(seen).stream())
+                .toList();
+    }
+
+    /// For whoever comes late: the runs that are open here, or the one that was named.
+    private String brief(List<RunQueue> here, String word) {
+        var known = of(here, word.isEmpty() ? ledger.open() : named(word));
+        if (known.isEmpty()) {
+            return word.isEmpty()
+                    ? "Nothing is open in this room. `health` says how the cluster is."
+                    : "No run or plan `" + word + "` is known here.";
+        }
+        return known.stream()
+                .map(run -> BriefText.of(run, ledger.journal().entries(run.run())))
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private static List<Progress> of(List<RunQueue> here, List<Progress> runs) {
+        var clusters = here.stream().map(RunQueue::name).toList();
+        return runs.stream()
+                .filter(run -> clusters.contains(run.request().plan().ask().cluster()))
+                .toList();
+    }
+
+    private String runs(List<RunQueue> here, String word) {
+        var open = of(here, word.isEmpty() ? ledger.open() : named(word)).stream()
+                .map(Telling::line)
+                .toList();
+        if (open.isEmpty()) {
+            return word.isEmpty() ? "Nothing is open in this room." : "No run or plan `" + word + "` is known here.";
+        }
+        return String.join("\n", open);
+    }
+
+    /// Open ones by digest or id; closed ones by their id or its last part.
+    private List<Progress> named(String word) {
+        var open = ledger.named(word);
+        return open.isEmpty()
+                ? ledger.journal().runs().stream()
+                        .filter(run -> run.value().equals(word) || run.value().contains("-" + word))
+                        .limit(1)
+                        .map(ledger::progress)
+                        .toList()
+                : open;
+    }
+}

@@ -1,0 +1,202 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.Eligibility;
+import dev.quorate.core.approval.Facts;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.approval.Standing;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds out what Eligibility goes by, anew each time: accounts are closed, people change groups, messages are
+/// deleted, and a configuration is edited between a vote and what follows from it. Who cannot be looked up decides
+/// nothing.
+final class ApproverCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(ApproverCheck.class);
+
+    private final People people;
+    private final Notifier notifier;
+
+    ApproverCheck(People people, Notifier notifier) {
+        this.people = people;
+        this.notifier = notifier;
+    }
+
+    /// Why this account decides nothing at the moment. May take seconds; nobody holds a lock meanwhile.
+    Optional<Refusal> doubt(People.Account account, Place place) {
+        var chat = notifier.chatOf(account.chat());
+        return chat.isPresent()
+                ? doubt(account, () -> chat.get().doubt(account, place))
+                : Optional.of(unknown(account));
+    }
+
+    /// Why nothing is planned for this account at the moment: whoever asks is one of the two people that a plan needs.
+    /// Empty for an account that nobody is known by, which gets another answer. May take seconds.
+    Optional<Refusal> doubtAsker(People.Account account, Place place) {
+        return people.whois(account)
+                .flatMap(_ -> notifier.chatOf(account.chat())
+                        .map(chat -> doubt(account, () -> chat.doubtAsker(account, place)))
+                        .orElseGet(() -> Optional.of(unknown(account))))
+                .map(doubt -> new Refusal("I did nothing.", doubt.why(), doubt.instead()));
+    }
+
+    private static Optional<Refusal> doubt(People.Account account, Supplier<Optional<Refusal>> look) {
+        try {
+            return look.get();
+        } catch (RuntimeException e) {
+            LOG.error("{} could not be looked up", account, e);
+            return Optional.of(unknown(account));
+        }
+    }
+
+    private static Refusal unknown(People.Account account) {
+        return new Refusal(
+                "The vote does not count.",
+                account + " cannot be looked up, and whoever cannot be looked up decides nothing.",
+                "Try again in a minute, or decide from another chat.");
+    }
+
+    /// Why this run does not go on, in one sentence. `rooms` are those of its cluster. May take seconds.
+    Optional<String> objection(Progress run, List<String> rooms) {
+        return Eligibility.objection(run.request(), run.support(), run.touched(), facts(run, rooms));
+    }
+
+    /// What is known now of those who are for a plan. Once something was changed nobody has to read the plan any
+    /// more.
+    private Facts facts(Progress run, List<String> rooms) {
+        var voters = new HashMap<String, Standing>();
+        var chats = new HashSet<String>();
+        run.support().people().forEach((person, words) -> {
+            if (!person.equals(run.request().asker())) {
+                var account = People.Account.of(words);
+                voters.put(words, standing(run, account, rooms));
+                chats.add(account.chat());
+            }
+        });
+        return new Facts(asker(run, rooms, chats), voters);
+    }
+
+    private Standing standing(Progress run, People.Account account, List<String> rooms) {
+        var person = people.whois(account);
+        return person.isEmpty()
+                ? Standing.NOBODY
+                : new Standing(
+                        person,
+                        doubtNow(run, account, rooms),
+                        run.touched()
+                                ? Optional.empty()
+                                : notifier.chatOf(account.chat()).flatMap(chat -> notifier.unread(run, chat.chat())));
+    }
+
+    /// What is known at a vote: all of whoever votes, and of the others what the configuration knows. A chat that
+    /// is down holds up no vote from another one.
+    Facts facts(Progress run, List<String> rooms, Incoming incoming) {
+        var voters = new HashMap<>(known(run).voters());
+        voters.put(
+                incoming.account().toString(),
+                voter(incoming, notifier.unread(run, incoming.place().chat())));
+        return new Facts(asker(run, rooms, Set.of(incoming.account().chat())), voters);
+    }
+
+    /// What is known of whoever says this, and of nobody else.
+    ///
+    /// - `unread`: why they cannot read the plan there
+    Facts facts(Incoming incoming, Optional<String> unread) {
+        return new Facts(Standing.NOBODY, Map.of(incoming.account().toString(), voter(incoming, unread)));
+    }
+
+    private Standing voter(Incoming incoming, Optional<String> unread) {
+        var person = people.whois(incoming.account());
+        return person.isEmpty()
+                ? Standing.NOBODY
+                : new Standing(person, doubt(incoming.account(), incoming.place()), unread);
+    }
+
+    /// What the configuration alone knows, which is read at the start.
+    Facts known(Progress run) {
+        var voters = new HashMap<String, Standing>();
+        run.votes()
+                .forEach(vote -> voters.put(
+                        vote.account(),
+                        new Standing(
+                                people.whois(People.Account.of(vote.account())), Optional.empty(), Optional.empty())));
+        return new Facts(new Standing(askerNow(run.request()), Optional.empty(), Optional.empty()), voters);
+    }
+
+    /// The asker was looked up when they asked. They are again where their chat is one of these, of which somebody is
+    /// looked up anyway.
+    private Standing asker(Progress run, List<String> rooms, Set<String> chats) {
+        var person = askerNow(run.request());
+        var accounts = run.request().origin().accounts().stream()
+                .map(People.Account::of)
+                .toList();
+        if (person.isEmpty() || accounts.isEmpty() || run.touched()) {
+            return new Standing(person, Optional.empty(), Optional.empty());
+        }
+        var asked = accounts.getFirst();
+        return new Standing(
+                person,
+                lastWord(run).or(() -> chats.contains(asked.chat()) ? doubtNow(run, asked, rooms) : Optional.empty()),
+                accounts.stream().anyMatch(account -> hasSeen(run, account))
+                        ? Optional.empty()
+                        : Optional.of("not all of it has been shown to them yet"));
+    }
+
+    /// Why the asker's last word does not count any more: root said it for them, and may not do so now.
+    private Optional<Refusal> lastWord(Progress run) {
+        var asker = run.request().asker();
+        return Optional.ofNullable(run.support().people().get(asker))
+                .filter(account -> !account.isEmpty())
+                .filter(account -> people.whois(People.Account.of(account))
+                        .filter(person -> person.name().equals(asker))
+                        .isEmpty())
+                .map(account -> new Refusal(
+                        Eligibility.NOT_COUNTED,
+                        account + ", from which " + asker + " spoke last, is not known as " + asker + " any more.",
+                        "Ask for a new plan."));
+    }
+
+    private boolean hasSeen(Progress run, People.Account account) {
+        return notifier.chatOf(account.chat())
+                .filter(chat -> notifier.hasShown(run, chat.chat()))
+                .isPresent();
+    }
+
+    /// Who has the accounts that the asker had: somebody else if any of them is theirs by now.
+    private Optional<Person> askerNow(Request request) {
+        var accounts = request.origin().accounts();
+        if (accounts.isEmpty()) {
+            return people.named(request.asker());
+        }
+        return accounts.stream()
+                .flatMap(account -> people.whois(People.Account.of(account)).stream())
+                .filter(person -> !person.name().equals(request.asker()))
+                .findFirst()
+                .or(() -> people.whois(People.Account.of(accounts.getFirst())));
+    }
+
+    /// Asked in the chat that the account is of, wherever the run was asked for: there in the room where the run
+    /// is shown, or in one of its cluster's.
+    private Optional<Refusal> doubtNow(Progress run, People.Account account, List<String> rooms) {
+        var chat = notifier.chatOf(account.chat()).map(ChatPort::chat);
+        var there = chat.flatMap(name -> run.placeIn(name)
+                .or(() -> rooms.stream()
+                        .map(room -> new Place(room, "gate"))
+                        .filter(room -> room.chat().equals(name))
+                        .findFirst()));
+        return there.isPresent() ? doubt(account, there.get()) : Optional.of(unknown(account));
+    }
+}

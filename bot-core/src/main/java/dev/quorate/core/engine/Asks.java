@@ -1,0 +1,119 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.Origin;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.command.Heard;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// From an ask to a posted plan: who asks, of which cluster, what is there, what would be done.
+final class Asks {
+    private final Engine.Parts parts;
+    private final Rooms rooms;
+    private final Ledger ledger;
+    private final Notifier notifier;
+    private final EndpointChooser endpointChooser;
+
+    Asks(Engine.Parts parts, Rooms rooms, Ledger ledger, Notifier notifier, EndpointChooser endpointChooser) {
+        this.parts = parts;
+        this.rooms = rooms;
+        this.ledger = ledger;
+        this.notifier = notifier;
+        this.endpointChooser = endpointChooser;
+    }
+
+    void ask(Incoming incoming, Heard.Wanted wanted) throws InterruptedException {
+        var person = parts.people().whois(incoming.account());
+        if (person.isEmpty() && !wanted.preview()) {
+            notifier.tell(incoming.place(), UnknownAccounts.told(incoming.account()));
+            return;
+        }
+        switch (rooms.find(incoming, wanted.cluster())) {
+            case Rooms.No(var refusal) -> tell(incoming, refusal);
+            case Rooms.One(var queue) -> ask(incoming, wanted, person, queue);
+        }
+    }
+
+    private void ask(Incoming incoming, Heard.Wanted wanted, Optional<Person> person, RunQueue queue)
+            throws InterruptedException {
+        var taken = wanted.preview() ? Optional.<Refusal>empty() : queue.closed();
+        if (taken.isPresent()) {
+            tell(incoming, taken.get());
+            return;
+        }
+        switch (plan(wanted, person.map(Person::name).orElse("nobody"), queue)) {
+            case Refusal refusal -> tell(incoming, refusal);
+            case Plan plan when wanted.preview() -> preview(incoming, plan);
+            case Plan plan -> ledger.propose(request(plan, incoming), incoming.place(), mirrors(queue, incoming));
+        }
+    }
+
+    private Planned plan(Heard.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
+        var runbook = parts.runbooks().stream()
+                .filter(known -> known.name().equals(wanted.runbook()))
+                .findFirst()
+                .orElseThrow();
+        var seen = new StoredData(queue.cluster()).in(new Observer(queue.cluster(), parts.clock()).look(List.of()));
+        var known = queue.cluster().inventory().id().map(Set::of).orElseGet(() -> ledger.lastIds(queue.name()));
+        var another = AnotherCluster.refusal(known, seen);
+        if (another.isPresent()) {
+            return another.get();
+        }
+        var planned = runbook.plan(
+                new Ask(wanted.runbook(), queue.name(), wanted.slots(), wanted.reason(), asker),
+                new Hashes(queue.cluster().etcd(), parts.clock()).before(runbook, seen));
+        return planned instanceof Plan plan && !wanted.preview()
+                ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
+                : planned;
+    }
+
+    private void preview(Incoming incoming, Plan plan) {
+        var proposed = new Entry(
+                new RunId("preview"),
+                1,
+                parts.clock().now(),
+                new RunEvent.Proposed(request(plan, incoming), incoming.place()));
+        var progress = Progress.of(List.of(proposed));
+        notifier.tell(incoming.place(), new Notice.PlanPreviewed(Card.of(progress, endpointChooser.via(progress))));
+    }
+
+    /// A chat that is not connected shows nothing, and is not on record as if it did.
+    private List<Place> mirrors(RunQueue queue, Incoming incoming) {
+        return queue.elsewhere(incoming.place()).stream()
+                .filter(notifier::serves)
+                .toList();
+    }
+
+    private Request request(Plan plan, Incoming incoming) {
+        var clock = parts.clock();
+        var accounts = Stream.concat(
+                        Stream.of(incoming.account()),
+                        parts.people().accounts(plan.ask().asker()).stream()
+                                .sorted(Comparator.comparing(People.Account::toString)))
+                .map(People.Account::toString)
+                .distinct()
+                .toList();
+        return Request.of(plan, parts.policy(), clock.now(), new Origin(accounts, clock.boot(), clock.elapsed()));
+    }
+
+    private void tell(Incoming incoming, Refusal refusal) {
+        notifier.tell(incoming.place(), new Notice.Refused(refusal));
+    }
+}

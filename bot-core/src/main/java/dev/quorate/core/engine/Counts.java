@@ -1,0 +1,22 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.Heard;
+import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.port.Incoming;
+
+/// Whether something that was said still counts when a bot hears it late, or a second time.
+enum Counts {
+    /// `stop` does no harm however late, and would be missed.
+    ALWAYS,
+    /// Questions, asks and votes.
+    ONCE,
+    /// `resume`, `retry` and `abort` were said to a run as it stood then; by now it may stand elsewhere, or be another.
+    AT_ONCE_ONLY;
+
+    static Counts of(Grammar grammar, Incoming incoming) {
+        return grammar.parse(PlainText.line(incoming.text())) instanceof Heard.Control control
+                ? control.order() == Heard.Order.STOP ? ALWAYS : AT_ONCE_ONLY
+                : ONCE;
+    }
+}

@@ -1,0 +1,132 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.Heard;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Journal;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Understands what somebody said and brings it to whoever answers it. A bug on the way ends that one answer,
+/// with a word about it.
+final class Dispatch {
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatch.class);
+
+    private final Grammar grammar;
+    private final Notifier notifier;
+    private final MessageFilter filter;
+    private final ApproverCheck approverCheck;
+    private final Answers answers;
+    private final Asks asks;
+    private final Rechecks rechecks;
+    private final Votes votes;
+    private final Orders orders;
+
+    Dispatch(
+            Grammar grammar,
+            Notifier notifier,
+            MessageFilter filter,
+            ApproverCheck approverCheck,
+            Answers answers,
+            Asks asks,
+            Rechecks rechecks,
+            Votes votes,
+            Orders orders) {
+        this.grammar = grammar;
+        this.notifier = notifier;
+        this.filter = filter;
+        this.approverCheck = approverCheck;
+        this.answers = answers;
+        this.asks = asks;
+        this.rechecks = rechecks;
+        this.votes = votes;
+        this.orders = orders;
+    }
+
+    Counts counts(Incoming incoming) {
+        return Counts.of(grammar, incoming);
+    }
+
+    /// Whether it is a `stop` to a run that goes on, and that nobody has stopped yet.
+    boolean stopsRun(Incoming incoming) {
+        return heard(incoming) instanceof Heard.Control control
+                && control.order() == Heard.Order.STOP
+                && orders.goesOn(incoming, control);
+    }
+
+    /// The same, and nothing on record tells that it was heard before it was interrupted, or that another word counts.
+    boolean missesStop(Incoming incoming) {
+        return stopsRun(incoming)
+                && heard(incoming) instanceof Heard.Control control
+                && !orders.hasMovedOn(incoming, control);
+    }
+
+    private Heard heard(Incoming incoming) {
+        return grammar.parse(PlainText.line(incoming.text()));
+    }
+
+    /// Throws a JournalException where the record fails: then nobody knows what of it was done.
+    void answer(Incoming incoming) throws InterruptedException {
+        try {
+            var heard = heard(incoming);
+            if (filter.isTalk(incoming, heard)) {
+                return;
+            }
+            var objection = filter.objection(incoming, heard).or(() -> doubt(incoming, heard));
+            if (objection.isPresent()) {
+                notifier.tell(incoming.place(), objection.get());
+            } else {
+                dispatch(incoming, heard);
+            }
+        } catch (Journal.JournalException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.error("a bug while answering", e);
+            notifier.lament(
+                    incoming.place(),
+                    "",
+                    "Something in me broke while I answered ("
+                            + e.getClass().getSimpleName()
+                            + "). Ask `status` to see whether anything was begun, and tell who runs me.");
+        }
+    }
+
+    /// Votes and orders are looked up for themselves, and `stop` never: it has to be quick.
+    private Optional<Notice> doubt(Incoming incoming, Heard heard) {
+        return switch (heard) {
+            case Heard.Question _, Heard.Recheck _ -> refused(notifier.doubt(incoming.place()));
+            case Heard.Wanted wanted ->
+                refused(notifier.doubt(incoming.place())
+                        .or(() -> wanted.preview()
+                                ? Optional.empty()
+                                : approverCheck.doubtAsker(incoming.account(), incoming.place())));
+            case Heard.NotUnderstood _, Heard.Approve _, Heard.Deny _, Heard.Withdraw _, Heard.Control _ ->
+                Optional.empty();
+        };
+    }
+
+    private static Optional<Notice> refused(Optional<Refusal> doubt) {
+        return doubt.map(no -> new Notice.Refused(no, Notice.Audience.ASKER));
+    }
+
+    private void dispatch(Incoming incoming, Heard heard) throws InterruptedException {
+        switch (heard) {
+            case Heard.NotUnderstood(var refusal, _) -> refuse(incoming, refusal);
+            case Heard.Question question -> answers.answer(incoming, question);
+            case Heard.Wanted wanted -> asks.ask(incoming, wanted);
+            case Heard.Recheck(var plan) -> rechecks.recheck(incoming, plan);
+            case Heard.Approve approve -> votes.approve(incoming, approve);
+            case Heard.Deny deny -> votes.deny(incoming, deny);
+            case Heard.Withdraw withdraw -> votes.withdraw(incoming, withdraw);
+            case Heard.Control control -> orders.order(incoming, control);
+        }
+    }
+
+    void refuse(Incoming incoming, Refusal refusal) {
+        notifier.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
+    }
+}

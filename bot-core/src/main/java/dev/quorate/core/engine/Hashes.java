@@ -1,0 +1,99 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/// Asks the healthy voters for the hash of their data, one after the other and the leader last: what a member
+/// applies waits while it hashes.
+record Hashes(EtcdPort etcd, Clock clock) {
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    /// A slow disk reads so much in a second.
+    private static final long BYTES_A_SECOND = 16 * 1024 * 1024;
+
+    /// A member that is a moment late is asked again, and so are members of etcd 2, which hash what they have now.
+    private static final int TRIES = 10;
+    private static final Duration BETWEEN = Duration.ofMillis(100);
+
+    /// The same look with the hashes, at the highest revision that any member had.
+    ClusterState in(ClusterState seen) throws InterruptedException {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return seen;
+        }
+        var members = MemberData.of(seen, health).stream()
+                .sorted(Comparator.comparing(
+                        (MemberData one) -> one.member().id().equals(health.leader())))
+                .toList();
+        return members.size() < 2 ? seen : seen.with(hashes(members));
+    }
+
+    /// The look that a plan is made from. Whose data is right matters where etcd says that some is corrupt, and where a
+    /// runbook asks for it and every voter is healthy.
+    ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
+        return seen.health() instanceof ClusterHealth.Clear health
+                        && (health.isCorrupt()
+                                || (runbook.details().contains(Detail.HASHES)
+                                        && health.quorum().healthy()
+                                                == health.quorum().voters()))
+                ? in(seen)
+                : seen;
+    }
+
+    private Map<MemberId, DataHash> hashes(List<MemberData> members) throws InterruptedException {
+        var furthest = MemberData.furthest(members).orElseThrow();
+        var lacking = members.stream().filter(one -> one.lacks(furthest)).toList();
+        if (!lacking.isEmpty()) {
+            // They will never have the highest revision, and may agree among themselves.
+            var common = lacking.stream().mapToLong(MemberData::revision).min().orElse(0);
+            return hashes(members, one -> lacking.contains(one) ? common : furthest.revision());
+        }
+        var told = hashes(members, _ -> furthest.revision());
+        for (var tries = 1; tries < TRIES && revisions(told).size() > 1; tries++) {
+            var newest = revisions(told).last();
+            told = hashes(members, _ -> newest);
+        }
+        return told;
+    }
+
+    private Map<MemberId, DataHash> hashes(List<MemberData> members, ToLongFunction<MemberData> revision)
+            throws InterruptedException {
+        var told = new HashMap<MemberId, DataHash>();
+        for (var one : members) {
+            told.put(one.member().id(), hash(one, revision.applyAsLong(one)));
+        }
+        return told;
+    }
+
+    private DataHash hash(MemberData one, long revision) throws InterruptedException {
+        var deadline = DEADLINE.plusSeconds(one.bytes() / BYTES_A_SECOND);
+        var hash = etcd.hash(one.endpoint(), revision, deadline);
+        for (var tries = 1; hash instanceof DataHash.Behind && tries < TRIES; tries++) {
+            clock.pause(BETWEEN);
+            hash = etcd.hash(one.endpoint(), revision, deadline);
+        }
+        return hash;
+    }
+
+    /// Members of etcd 2 hash what they have now, which may be more than was asked for.
+    private static SortedSet<Long> revisions(Map<MemberId, DataHash> told) {
+        return told.values().stream()
+                .filter(DataHash.Hashed.class::isInstance)
+                .map(hash -> ((DataHash.Hashed) hash).revision())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

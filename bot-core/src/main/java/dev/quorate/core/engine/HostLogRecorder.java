@@ -1,0 +1,66 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.Spool;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import java.util.Optional;
+
+/// The journal of the host that a step starts something on, from before the act until its proof, into the
+/// record.
+final class HostLogRecorder implements AutoCloseable {
+    private final RunId run;
+    private final HostPort hosts;
+    private final Ledger ledger;
+    private final Spool spool;
+    private Optional<HostLogBatches> listening = Optional.empty();
+    private Optional<Action.Starts> heard = Optional.empty();
+    private PublishErrors errors = new PublishErrors();
+
+    HostLogRecorder(RunId run, HostPort hosts, Ledger ledger, Spool spool) {
+        this.run = run;
+        this.hosts = hosts;
+        this.ledger = ledger;
+        this.spool = spool;
+    }
+
+    /// Begins to listen where the action starts a unit; once for a step.
+    void listen(Mark mark, Action action) {
+        if (!mark.isBack() && action instanceof Action.Starts start && listening.isEmpty()) {
+            heard = Optional.of(start);
+            errors = new PublishErrors();
+            listening = Optional.of(new HostLogBatches(hosts, start.host(), start.unit(), () -> spool.begin(run)));
+        }
+    }
+
+    void flush(Mark mark) {
+        listening.ifPresent(ears -> record(mark, ears.take()));
+    }
+
+    private void record(Mark mark, HostLogBatches.Taken taken) {
+        var host = heard.orElseThrow().host();
+        if (!taken.lines().isEmpty()) {
+            ledger.append(run, new RunEvent.Heard(mark, host, errors.explained(taken.lines())));
+        }
+        taken.beyond()
+                .ifPresent(beyond -> ledger.append(
+                        run, new RunEvent.Spilled(new RunEvent.Heard(mark, host, beyond.last()), beyond.slice())));
+    }
+
+    /// What the host has said by now is on its way, and belongs to this step.
+    void end(Mark mark) throws InterruptedException {
+        if (listening.isPresent()) {
+            listening.get().settle();
+            record(mark, listening.get().takeAll());
+        }
+        close();
+    }
+
+    @Override
+    public void close() {
+        listening.ifPresent(HostLogBatches::close);
+        listening = Optional.empty();
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.List;
+
+/// Remembers the members that an endpoint named last, for who is asked in the middle of typing. Nothing is
+/// decided by it.
+final class LastSeen implements EtcdPort {
+    private final EtcdPort etcd;
+    private volatile List<Member> members = List.of();
+
+    LastSeen(EtcdPort etcd) {
+        this.etcd = etcd;
+    }
+
+    /// Empty until the first look.
+    List<Member> members() {
+        return members;
+    }
+
+    @Override
+    public EndpointView look(Url endpoint, Duration deadline) {
+        var view = etcd.look(endpoint, deadline);
+        if (view instanceof EndpointView.Answered answered
+                && answered.reading() instanceof EndpointView.Current(_, var named, _)) {
+            members = named;
+        }
+        return view;
+    }
+
+    @Override
+    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        return etcd.hash(endpoint, revision, deadline);
+    }
+
+    @Override
+    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        return etcd.has(change, endpoint, deadline);
+    }
+
+    @Override
+    public StoredMembers members(Url endpoint, Duration deadline) {
+        return etcd.members(endpoint, deadline);
+    }
+
+    @Override
+    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        return etcd.call(call, via, deadline);
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return etcd.save(call, via, still, transfer);
+    }
+
+    @Override
+    public List<Snapshot> snapshots() {
+        return etcd.snapshots();
+    }
+}

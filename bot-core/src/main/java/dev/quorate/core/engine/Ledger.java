@@ -1,0 +1,228 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The open runs in memory, always the fold of what the journal holds. What an event will mean and what is
+/// told of it is worked out first; the event and the letters about it are journaled together; then memory
+/// follows, and whoever sits at a chat is told. If the journal refuses, nothing has happened.
+///
+/// Every event is told everywhere the run is shown, so that all copies of its card say the same.
+final class Ledger {
+    private static final Logger LOG = LoggerFactory.getLogger(Ledger.class);
+
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final Journal journal;
+    private final Notifier notifier;
+    private final EndpointChooser endpointChooser;
+    private final CheckpointSender checkpoints;
+    private final Clock clock;
+    /// Written under the lock only.
+    private final Map<RunId, Progress> open = new ConcurrentSkipListMap<>();
+
+    /// Runs of which nobody knows whether the last event is on record: its append failed, which it may have done
+    /// after its effect. They are read before anything else is decided.
+    private final Set<RunId> doubtful = new TreeSet<>();
+
+    Ledger(
+            Journal journal,
+            Notifier notifier,
+            EndpointChooser endpointChooser,
+            CheckpointSender checkpoints,
+            Clock clock) {
+        this.journal = journal;
+        this.notifier = notifier;
+        this.endpointChooser = endpointChooser;
+        this.checkpoints = checkpoints;
+        this.clock = clock;
+    }
+
+    /// Reads what was open when the bot went down.
+    synchronized Collection<Progress> load() {
+        open.clear();
+        doubtful.clear();
+        journal.open().forEach(run -> open.put(run, Progress.of(journal.entries(run))));
+        return List.copyOf(open.values());
+    }
+
+    synchronized Progress propose(Request request, Place place, List<Place> mirrors) {
+        var plan = request.plan();
+        var run =
+                new RunId(STAMP.format(plan.observedAt()) + "-" + plan.digest().brief());
+        var entry = new Entry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
+        return record(entry, Progress.of(List.of(entry)));
+    }
+
+    synchronized Progress append(RunId run, RunEvent event) {
+        var before = progress(run);
+        if (before.state().over()) {
+            throw new IllegalStateException("run " + run + " is over; nothing can happen to it any more");
+        }
+        var entry = new Entry(run, before.sequence() + 1, clock.now(), event);
+        return record(entry, before.with(entry));
+    }
+
+    /// As append, of a step that is about to be done; false if somebody has said `stop` by now.
+    synchronized boolean begin(RunId run, RunEvent.Intended event) {
+        var free = !progress(run).stopAsked();
+        if (free) {
+            append(run, event);
+        }
+        return free;
+    }
+
+    /// As append, of what somebody says to the run; empty if it has ended meanwhile.
+    synchronized Optional<Progress> hear(RunId run, RunEvent event) {
+        return progress(run).state().over() ? Optional.empty() : Optional.of(append(run, event));
+    }
+
+    private Progress record(Entry entry, Progress after) {
+        var told = new ArrayList<Notice>();
+        var attested = new ArrayList<Notice>();
+        doubtful.add(entry.run());
+        journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
+            told.addAll(endpointChooser.notices(entry.event(), after, end));
+            attested.addAll(checkpoints.notices(after, end));
+            return Stream.concat(
+                            notifier.letters(after.places(), told).stream(),
+                            checkpoints.letters(after, attested).stream())
+                    .toList();
+        });
+        doubtful.remove(entry.run());
+        keep(after);
+        notifier.recorded(after.places(), told);
+        checkpoints.recorded(after, attested);
+        return after;
+    }
+
+    private void keep(Progress now) {
+        if (now.state().over()) {
+            open.remove(now.run());
+        } else {
+            open.put(now.run(), now);
+        }
+    }
+
+    /// Throws a JournalException if the record cannot be read, and then nothing is decided either.
+    private void clearUp() {
+        for (var run : List.copyOf(doubtful)) {
+            var entries = journal.entries(run);
+            if (entries.isEmpty()) {
+                forget(run);
+            } else {
+                keep(Progress.of(entries));
+            }
+            doubtful.remove(run);
+        }
+    }
+
+    /// A database that failed over to a server which lags behind loses the newest events. Kept, the run would fail
+    /// whatever looks at all open ones.
+    private void forget(RunId run) {
+        Optional.ofNullable(open.remove(run)).ifPresent(lost -> {
+            LOG.error("run {} was on record and is not any more", run);
+            lost.places()
+                    .forEach(place -> notifier.lament(
+                            place,
+                            run.value(),
+                            "Plan " + lost.digest().brief()
+                                    + " is not in my record any more: the database has lost it. Ask again for"
+                                    + " a plan."));
+        });
+    }
+
+    synchronized Progress progress(RunId run) {
+        clearUp();
+        return Optional.ofNullable(open.get(run)).orElseGet(() -> read(run));
+    }
+
+    private Progress read(RunId run) {
+        var entries = journal.entries(run);
+        if (entries.isEmpty()) {
+            throw new Journal.JournalException("the record has nothing of run " + run + " any more");
+        }
+        return Progress.of(entries);
+    }
+
+    synchronized List<Progress> open() {
+        clearUp();
+        return List.copyOf(open.values());
+    }
+
+    synchronized List<Progress> open(ClusterName cluster) {
+        clearUp();
+        return open.values().stream()
+                .filter(progress -> progress.request().plan().ask().cluster().equals(cluster))
+                .toList();
+    }
+
+    /// Open runs whose plan's digest, or whose own id, begins so.
+    synchronized List<Progress> named(String word) {
+        clearUp();
+        return open.values().stream()
+                .filter(progress -> progress.digest().startsWith(word)
+                        || progress.run().value().equals(word))
+                .toList();
+    }
+
+    /// Of these clusters only.
+    List<Progress> named(String word, Collection<ClusterName> clusters) {
+        return named(word).stream()
+                .filter(progress ->
+                        clusters.contains(progress.request().plan().ask().cluster()))
+                .toList();
+    }
+
+    /// The ids that the cluster may have: the one that it had when it was last planned for. A plan that makes it anew
+    /// names the id that it is to have; unless that was done, the plan before it has a say, too.
+    Set<ClusterId> lastIds(ClusterName cluster) {
+        var ids = new LinkedHashSet<ClusterId>();
+        for (var run : journal.runs(cluster)) {
+            var progress = Progress.of(journal.entries(run));
+            var plan = progress.request().plan();
+            ids.add(plan.clusterId());
+            if (!plan.makesItAnew() || progress.state() == RunState.DONE) {
+                return ids;
+            }
+        }
+        return ids;
+    }
+
+    /// Tells the run's rooms what cannot be put on record. Without the lock: whoever holds it may be waiting for the
+    /// very store of which this is to be said that it is away.
+    void lament(RunId run, String text) {
+        Optional.ofNullable(open.get(run))
+                .ifPresent(known -> known.places().forEach(place -> notifier.lament(place, run.value(), text)));
+    }
+
+    Journal journal() {
+        return journal;
+    }
+}

@@ -1,0 +1,182 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Brings notices to the chat that a place belongs to: to people who sit there at once, to a chat that can be
+/// away, and to people who sit at other bots, through the outbox. A chat that fails makes no run fail.
+final class Notifier {
+    private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
+
+    private final Map<String, ChatPort> chats = new ConcurrentHashMap<>();
+    private final Outbox outbox;
+    private final Clock clock;
+
+    Notifier(Outbox outbox, Clock clock) {
+        this.outbox = outbox;
+        this.clock = clock;
+    }
+
+    void connect(List<ChatPort> ports) {
+        ports.forEach(port -> chats.put(port.chat(), port));
+    }
+
+    /// The chat whose accounts are of this kind.
+    Optional<ChatPort> chatOf(String accounts) {
+        return chats.values().stream().filter(chat -> chat.knows(accounts)).findFirst();
+    }
+
+    /// Whether people sit there at other bots, too, and wait for the answer.
+    boolean isShared(Place place) {
+        return chats.get(place.chat()) instanceof ChatPort.Shared;
+    }
+
+    /// Whether a chat of ours has this place.
+    boolean serves(Place place) {
+        return chats.containsKey(place.chat());
+    }
+
+    /// A line for each chat in which nobody is heard at the moment.
+    List<String> troubles() {
+        return chats.values().stream()
+                .flatMap(chat -> chat.trouble().map(why -> "Nobody is heard in " + chat.chat() + ": " + why).stream())
+                .sorted()
+                .toList();
+    }
+
+    /// Why nothing is answered at this place at the moment. May take seconds.
+    Optional<Refusal> doubt(Place place) {
+        return Optional.ofNullable(chats.get(place.chat())).flatMap(chat -> chat.doubt(place));
+    }
+
+    /// Why people cannot read all of the plan where the run is shown in this chat; where it is not shown there, in
+    /// any. Empty when they can. May take seconds.
+    Optional<String> unread(Progress run, String chat) {
+        var reasons = new ArrayList<String>();
+        for (var place : run.placeIn(chat).map(List::of).orElseGet(run::places)) {
+            var shown = chats.get(place.chat());
+            var why = shown == null ? Optional.of("no chat shows it") : unread(shown, run);
+            if (why.isEmpty()) {
+                return why;
+            }
+            reasons.add(why.get());
+        }
+        return reasons.stream().findFirst().or(() -> Optional.of("no chat shows it"));
+    }
+
+    /// Whether this chat has shown all of the plan, if only once; where the run is not shown there, whether any has.
+    boolean hasShown(Progress run, String chat) {
+        return run.placeIn(chat).map(List::of).orElseGet(run::places).stream()
+                .flatMap(place -> Optional.ofNullable(chats.get(place.chat())).stream())
+                .anyMatch(shown -> shown.showsWhole(run.run()));
+    }
+
+    private static Optional<String> unread(ChatPort chat, Progress run) {
+        try {
+            return chat.unread(run.run());
+        } catch (RuntimeException e) {
+            LOG.error("{} cannot say whether the plan of {} can be read", chat.chat(), run.run(), e);
+            return Optional.of("it cannot be found out whether it still stands there");
+        }
+    }
+
+    /// What is to be written down together with the event that these notices are about.
+    List<Outbox.Outgoing> letters(List<Place> places, List<Notice> notices) {
+        return places.stream()
+                .filter(this::isWritten)
+                .flatMap(place -> notices.stream().map(notice -> new Outbox.Outgoing(place, notice)))
+                .toList();
+    }
+
+    private boolean isWritten(Place place) {
+        return isShared(place) || chats.get(place.chat()) instanceof ChatPort.Mailed;
+    }
+
+    /// These are on record, with their letters. One chat that fails keeps nothing from the others.
+    void recorded(List<Place> places, List<Notice> notices) {
+        places.forEach(place -> recorded(place, notices));
+    }
+
+    private void recorded(Place place, List<Notice> notices) {
+        switch (chats.get(place.chat())) {
+            case null -> LOG.warn("no chat serves {}; not told: {}", place.room(), texts(notices));
+            case ChatPort.Live live -> notices.forEach(notice -> show(live, place, notice));
+            case ChatPort.Mailed mailed -> collect(mailed);
+            case ChatPort other -> throw neither(other);
+        }
+    }
+
+    /// Something outside of the record. For a chat that can be away it is written down first, which can
+    /// throw a JournalException.
+    void tell(Place place, Notice notice) {
+        switch (chats.get(place.chat())) {
+            case null -> LOG.warn("no chat serves {}; not told: {}", place.room(), notice.text());
+            case ChatPort.Shared shared -> {
+                show(shared, place, notice);
+                passOn(place, notice);
+            }
+            case ChatPort.Live live -> show(live, place, notice);
+            case ChatPort.Mailed mailed -> {
+                outbox.put(clock.now(), List.of(new Outbox.Outgoing(place, notice)));
+                collect(mailed);
+            }
+            case ChatPort other -> throw neither(other);
+        }
+    }
+
+    /// Whoever sits here has it. A store that does not take it for the others ends this bot's lead with that, so what
+    /// was delivered counts as interrupted, and the next leader says so.
+    private void passOn(Place place, Notice notice) {
+        try {
+            outbox.put(clock.now(), List.of(new Outbox.Outgoing(place, notice)));
+        } catch (Journal.JournalException e) {
+            LOG.warn("not told in {} at other bots: {}", place.room(), notice.text(), e);
+        }
+    }
+
+    /// That something of ours broke, which may be the store: then only the log knows.
+    void lament(Place place, String run, String text) {
+        try {
+            tell(place, new Notice.Broken(run, text));
+        } catch (Journal.JournalException e) {
+            LOG.error("not told in {}: {}", place.room(), text, e);
+        }
+    }
+
+    private static void show(ChatPort.Live chat, Place place, Notice notice) {
+        try {
+            chat.tell(place, notice);
+        } catch (RuntimeException e) {
+            LOG.error("{} did not take a notice for {}", place.chat(), place.room(), e);
+        }
+    }
+
+    private static void collect(ChatPort.Mailed chat) {
+        try {
+            chat.collect();
+        } catch (RuntimeException e) {
+            LOG.error("{} did not come for its letters; they wait", chat.chat(), e);
+        }
+    }
+
+    private static List<String> texts(List<Notice> notices) {
+        return notices.stream().map(Notice::text).toList();
+    }
+
+    private static IllegalStateException neither(ChatPort chat) {
+        return new IllegalStateException(chat.chat() + " is neither a live chat nor one with letters");
+    }
+}

@@ -1,0 +1,251 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.Eligibility;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.command.Heard;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Words to a run that is under way: stop, resume, retry, abort. From its asker or somebody who may approve it.
+final class Orders {
+    private final Rooms rooms;
+    private final Ledger ledger;
+    private final Notifier notifier;
+    private final People people;
+    private final ApproverCheck approverCheck;
+    private final Expiry expiry;
+    private final Clock clock;
+    /// Counts what is ordered, in the order in which it is said.
+    private final AtomicLong heard = new AtomicLong();
+    /// The number of each open run's latest stop.
+    private final Map<RunId, Long> stops = new HashMap<>();
+
+    Orders(
+            Rooms rooms,
+            Ledger ledger,
+            Notifier notifier,
+            People people,
+            ApproverCheck approverCheck,
+            Expiry expiry,
+            Clock clock) {
+        this.rooms = rooms;
+        this.ledger = ledger;
+        this.notifier = notifier;
+        this.people = people;
+        this.approverCheck = approverCheck;
+        this.expiry = expiry;
+        this.clock = clock;
+    }
+
+    void order(Incoming incoming, Heard.Control control) throws InterruptedException {
+        var number = heard.incrementAndGet();
+        order(incoming, control, number, doubt(incoming, control));
+    }
+
+    /// Looked up outside of the lock. Nobody is looked up for a stop: that must be quick, and does no harm.
+    private Optional<Refusal> doubt(Incoming incoming, Heard.Control control) {
+        return control.order() == Heard.Order.STOP
+                ? Optional.empty()
+                : people.whois(incoming.account())
+                        .flatMap(_ -> approverCheck
+                                .doubt(incoming.account(), incoming.place())
+                                .or(() -> unread(incoming, control)))
+                        .map(doubt -> no(doubt.why(), doubt.instead()));
+    }
+
+    /// Before the first change these words are a yes to the plan, and whoever says them can read it.
+    private Optional<Refusal> unread(Incoming incoming, Heard.Control control) {
+        var word = word(control.order());
+        return control.order() != Heard.Order.ABORT && queue(incoming, control) instanceof Rooms.One(var queue)
+                ? queue.holder()
+                        .filter(run -> !run.touched())
+                        .flatMap(run -> notifier.unread(run, incoming.place().chat()))
+                        .map(why -> no(
+                                "Not all of the plan can be read here: " + why + ".",
+                                "Read it when it is in the thread, then say `" + word + "` again."))
+                : Optional.empty();
+    }
+
+    private synchronized void order(Incoming incoming, Heard.Control control, long number, Optional<Refusal> doubt)
+            throws InterruptedException {
+        var person = people.whois(incoming.account());
+        if (person.isEmpty()) {
+            notifier.tell(incoming.place(), UnknownAccounts.told(incoming.account()));
+            return;
+        }
+        switch (queue(incoming, control)) {
+            case Rooms.No(var refusal) -> tell(incoming, refusal);
+            case Rooms.One(var queue) -> {
+                var holder = queue.holder();
+                var refusal = holder.isEmpty()
+                        ? Optional.of(nothingIn(queue))
+                        : objection(holder.get(), control.order(), person.get(), number)
+                                .or(() -> alone(holder.get(), control.order(), person.get()))
+                                .or(() -> doubt)
+                                .or(() -> overtaken(holder.get(), control.order(), number));
+                if (refusal.isPresent()) {
+                    tell(incoming, refusal.get());
+                } else {
+                    obey(incoming, queue, holder.orElseThrow(), control.order(), person.get());
+                }
+            }
+        }
+    }
+
+    /// Whether the run that is meant walks, with no stop on record that it has yet to obey.
+    boolean goesOn(Incoming incoming, Heard.Control control) {
+        return queue(incoming, control) instanceof Rooms.One(var queue)
+                && queue.holder()
+                        .filter(run -> run.state() == RunState.RUNNING && !run.stopAsked())
+                        .isPresent();
+    }
+
+    /// Whether a stop from this person is on record there, or an order that may have followed it.
+    boolean hasMovedOn(Incoming incoming, Heard.Control control) {
+        var name = people.whois(incoming.account()).map(Person::name);
+        return queue(incoming, control) instanceof Rooms.One(var queue)
+                && queue.holder().stream()
+                        .flatMap(run -> ledger.journal().entries(run.run()).stream())
+                        .map(Entry::event)
+                        .anyMatch(event -> event instanceof RunEvent.Resumed
+                                || event instanceof RunEvent.RetryAsked
+                                || event instanceof RunEvent.AbortAsked
+                                || (event instanceof RunEvent.StopAsked(var person, _)
+                                        && name.equals(Optional.of(person))));
+    }
+
+    private static Refusal nothingIn(RunQueue queue) {
+        return no("No run is under way in " + queue.name() + ".", "Ask `status` for what is open.");
+    }
+
+    /// Where the plan was named, the cluster that it holds, and no other: whoever presses a button on an old
+    /// card means that card's run. A bare `stop` is for the only run of the room, for it does no harm; the other
+    /// words may have been meant for a run that has just ended.
+    private Rooms.Found queue(Incoming incoming, Heard.Control control) {
+        var held = held(incoming, control);
+        if (held.size() == 1 && (control.plan().isPresent() || control.order() == Heard.Order.STOP)) {
+            return new Rooms.One(held.getFirst());
+        }
+        return control.plan()
+                .<Rooms.Found>map(plan -> new Rooms.No(
+                        held.isEmpty()
+                                ? no("No run of plan " + plan + " is under way here.", "Ask `status` for what is open.")
+                                : no("Several plans begin with " + plan + ".", "Type more of it.")))
+                .orElseGet(() -> rooms.find(incoming, control.cluster()));
+    }
+
+    private List<RunQueue> held(Incoming incoming, Heard.Control control) {
+        return rooms.in(incoming, control.cluster()).stream()
+                .filter(queue -> queue.holder()
+                        .filter(run -> control.plan()
+                                .filter(plan -> !run.digest().startsWith(plan))
+                                .isEmpty())
+                        .isPresent())
+                .toList();
+    }
+
+    private Optional<Refusal> objection(Progress run, Heard.Order order, Person person, long number) {
+        if (!run.request().rule().allows(person)
+                && !person.name().equals(run.request().asker())) {
+            return Optional.of(no(
+                    person.name() + " neither asked for this run nor may approve it.",
+                    "Ask somebody of " + String.join(", ", run.request().rule().from()) + "."));
+        }
+        // Also one that comes too late to stop anything: it was the last word.
+        if (order == Heard.Order.STOP) {
+            stops.keySet().retainAll(ledger.open().stream().map(Progress::run).toList());
+            stops.put(run.run(), number);
+        }
+        var fits = switch (order) {
+            // Who was for it takes that back, also where it stands still.
+            case STOP ->
+                run.state() == RunState.RUNNING
+                        || (!run.touched() && run.support().people().containsKey(person.name()));
+            case RESUME -> run.state() == RunState.STOPPED;
+            case RETRY -> run.state() == RunState.NEEDS_PERSON;
+            case ABORT -> run.state() == RunState.STOPPED || run.state() == RunState.NEEDS_PERSON;
+        };
+        return fits
+                ? Optional.empty()
+                : Optional.of(no(
+                        "The run is " + run.state().word() + ", which `" + word(order) + "` does not fit.",
+                        run.choices().isEmpty()
+                                ? run.state() == RunState.RUNNING ? "Say `stop` first." : "Ask `status`."
+                                : "Say `" + String.join("` or `", run.choices()) + "`."));
+    }
+
+    /// Whether another person than the asker has to say this.
+    private Optional<Refusal> alone(Progress run, Heard.Order order, Person person) {
+        return (order == Heard.Order.RESUME || order == Heard.Order.RETRY)
+                        && person.name().equals(run.request().asker())
+                ? Eligibility.askerAlone(run.request(), run.support(), run.touched(), expiry.isOver(run), word(order))
+                : Optional.empty();
+    }
+
+    /// Whoever says stop is not to see the run go on by a word from before, whose account took long to look up.
+    private Optional<Refusal> overtaken(Progress run, Heard.Order order, long number) {
+        return order != Heard.Order.STOP && stops.getOrDefault(run.run(), number) > number
+                ? Optional.of(no("`stop` was said meanwhile.", "Say `" + word(order) + "` again if you still mean it."))
+                : Optional.empty();
+    }
+
+    private void obey(Incoming incoming, RunQueue queue, Progress run, Heard.Order order, Person person)
+            throws InterruptedException {
+        var account = incoming.account().toString();
+        var event = switch (order) {
+            case STOP -> new RunEvent.StopAsked(person.name(), account);
+            case RESUME -> new RunEvent.Resumed(person.name(), account);
+            case RETRY -> new RunEvent.RetryAsked(person.name(), account);
+            case ABORT -> new RunEvent.AbortAsked(person.name(), account);
+        };
+        // What it led to at once: by the time somebody reads it the run may be further on.
+        RunState state;
+        if (order == Heard.Order.STOP) {
+            var heard = ledger.hear(run.run(), event);
+            if (heard.isEmpty()) {
+                tell(incoming, nothingIn(queue));
+                return;
+            }
+            state = heard.get().state();
+        } else if (Ruling.of(run.request(), run.votes(), clock.now()) instanceof Ruling.Permitted(var permit)) {
+            queue.quiet(Duration.ofSeconds(5));
+            state = queue.walk(permit, run.run(), event).state();
+        } else {
+            tell(incoming, no("The votes in my record do not permit this run any more.", "Ask for a new plan."));
+            return;
+        }
+        if (!run.places().contains(incoming.place())) {
+            notifier.tell(
+                    incoming.place(),
+                    new Notice.RunChanged(run.run(), run.digest().brief(), state, "heard: " + word(order)));
+        }
+    }
+
+    private static String word(Heard.Order order) {
+        return order.name().toLowerCase(Locale.ROOT);
+    }
+
+    private void tell(Incoming incoming, Refusal refusal) {
+        notifier.tell(incoming.place(), new Notice.Refused(refusal));
+    }
+
+    private static Refusal no(String why, String instead) {
+        return new Refusal("I did nothing.", why, instead);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.layout.Inert;
+import dev.quorate.core.port.Spool;
+import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.Slice;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What a host says beyond the record's share of it. The lines go to the spool; of them only the latest are kept
+/// here, for people who watch, and not more often than they can look.
+final class Overflow implements AutoCloseable {
+    private static final int SHOWN = 20;
+    private static final int LONGEST_SHOWN = 240;
+    private static final Duration BETWEEN = Duration.ofSeconds(2);
+
+    /// Of what is missing among the lines that are not shown.
+    private static final int MOST_REMARKS = 10;
+
+    private final Spool.Writing file;
+    private final Deque<String> last = new ArrayDeque<>();
+    private final List<String> remarks = new ArrayList<>();
+    private long notBefore = System.nanoTime();
+
+    Overflow(Spool.Writing file) {
+        this.file = file;
+    }
+
+    /// - `last`: the latest of them, shortened; before them our own remarks among those that came earlier
+    record Heard(List<String> last, Slice slice) {}
+
+    void add(String line) {
+        var inert = Inert.line(line);
+        file.add(inert);
+        last.addLast(inert);
+        if (last.size() > SHOWN) {
+            var hidden = last.removeFirst();
+            if (Remark.is(hidden) && remarks.size() < MOST_REMARKS) {
+                remarks.add(hidden);
+            }
+        }
+    }
+
+    /// Whether it is time to tell of it.
+    boolean isDue() {
+        return !last.isEmpty() && System.nanoTime() - notBefore >= 0;
+    }
+
+    boolean isEmpty() {
+        return last.isEmpty();
+    }
+
+    Heard take() {
+        var heard = new Heard(
+                Stream.concat(remarks.stream(), last.stream())
+                        .map(line -> Inert.cut(line, LONGEST_SHOWN))
+                        .toList(),
+                file.cut());
+        remarks.clear();
+        last.clear();
+        notBefore = System.nanoTime() + BETWEEN.toNanos();
+        return heard;
+    }
+
+    @Override
+    public void close() {
+        file.close();
+    }
+}

@@ -1,0 +1,37 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+
+/// Looks come quickly at first and slower later, until the deadline. A wall clock that is set meanwhile moves no
+/// deadline.
+final class Polling {
+    private static final Duration SHORTEST = Duration.ofMillis(20);
+    private static final Duration LONGEST = Duration.ofSeconds(2);
+
+    private final Clock clock;
+    private final Duration atMost;
+    private Duration deadline;
+    private Duration pause = SHORTEST;
+
+    Polling(Clock clock, Duration atMost) {
+        this.clock = clock;
+        this.atMost = atMost;
+        this.deadline = clock.elapsed().plus(atMost);
+    }
+
+    boolean more() {
+        return clock.elapsed().compareTo(deadline) < 0;
+    }
+
+    /// What is waited for has come nearer: the time begins anew.
+    void renew() {
+        deadline = clock.elapsed().plus(atMost);
+    }
+
+    void pause() throws InterruptedException {
+        clock.pause(pause);
+        var longer = pause.multipliedBy(3).dividedBy(2);
+        pause = longer.compareTo(LONGEST) > 0 ? LONGEST : longer;
+    }
+}

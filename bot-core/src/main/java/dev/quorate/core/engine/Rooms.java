@@ -1,0 +1,106 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.run.Progress;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// Which cluster is meant in which room. A cluster that a room is not bound to does not exist there.
+final class Rooms {
+    private final Map<ClusterName, RunQueue> queues;
+
+    Rooms(Map<ClusterName, RunQueue> queues) {
+        this.queues = new LinkedHashMap<>(queues);
+    }
+
+    sealed interface Found {}
+
+    record One(RunQueue queue) implements Found {}
+
+    record No(Refusal refusal) implements Found {}
+
+    Collection<RunQueue> queues() {
+        return queues.values();
+    }
+
+    SortedSet<String> all() {
+        var rooms = new TreeSet<String>();
+        queues.values()
+                .forEach(queue -> rooms.addAll(queue.cluster().inventory().rooms()));
+        return rooms;
+    }
+
+    /// Whoever asks in private asks about every cluster that has a room in that chat.
+    List<RunQueue> in(Incoming incoming) {
+        var place = incoming.place();
+        return queues.values().stream()
+                .filter(queue -> incoming.manner() == Incoming.Manner.PRIVATE
+                        ? queue.roomIn(place.chat()).isPresent()
+                        : queue.cluster().inventory().rooms().contains(place.room()))
+                .toList();
+    }
+
+    /// Those that are bound to this room.
+    List<RunQueue> boundTo(String room) {
+        return queues.values().stream()
+                .filter(queue -> queue.cluster().inventory().rooms().contains(room))
+                .toList();
+    }
+
+    List<ClusterName> clusters(Incoming incoming) {
+        return in(incoming).stream().map(RunQueue::name).toList();
+    }
+
+    /// Those of them that somebody named: one, none, or all where no name was said.
+    List<RunQueue> in(Incoming incoming, Optional<ClusterName> named) {
+        return in(incoming).stream()
+                .filter(queue -> named.isEmpty() || named.get().means(queue.name()))
+                .toList();
+    }
+
+    Found find(Incoming incoming, Optional<ClusterName> named) {
+        var place = incoming.place();
+        var here = in(incoming);
+        if (here.isEmpty()) {
+            return no(
+                    "No cluster is bound to this room.",
+                    "Add `" + place.room() + "` to a cluster's `rooms`, or go to its room.");
+        }
+        var fits = in(incoming, named);
+        if (fits.isEmpty()) {
+            return no(
+                    "There is no cluster `" + named.orElseThrow() + "` in this room.", "Here are " + names(here) + ".");
+        }
+        return fits.size() == 1
+                ? new One(fits.getFirst())
+                : no("This room has several clusters.", "Say which with `on CLUSTER`: " + names(here) + ".");
+    }
+
+    /// Those of the run's cluster.
+    List<String> of(Progress run) {
+        return queue(run.request().plan().ask().cluster())
+                .map(queue -> queue.cluster().inventory().rooms())
+                .orElse(List.of());
+    }
+
+    /// The run queue of a cluster that an open run is about; the configuration may have lost it since.
+    Optional<RunQueue> queue(ClusterName name) {
+        return Optional.ofNullable(queues.get(name));
+    }
+
+    private static String names(List<RunQueue> queues) {
+        return String.join(
+                ", ", queues.stream().map(queue -> queue.name().value()).toList());
+    }
+
+    private static No no(String why, String instead) {
+        return new No(new Refusal("I did nothing.", why, instead));
+    }
+}

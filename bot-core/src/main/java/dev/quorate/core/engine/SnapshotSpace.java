@@ -1,0 +1,45 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.Journal;
+
+/// Whether the bot's own disk takes the snapshot that a plan begins with: asked before anybody approves it.
+record SnapshotSpace(Disk disk) {
+    private static final int MIB = 20;
+
+    /// The plan, or why it could not save its snapshot. Of that the record keeps half of what a run needs to begin.
+    Planned checked(Plan plan, ClusterState seen) {
+        var saves = plan.steps().stream().anyMatch(step -> step.action() instanceof Action.SaveSnapshot);
+        return saves ? fitting(plan, databaseBytes(seen)) : plan;
+    }
+
+    private Planned fitting(Plan plan, long bytes) {
+        try {
+            var room = disk.room();
+            return room.freeBytes() - bytes >= room.neededBytes() / 2 ? plan : tooSmall(plan, room, bytes);
+        } catch (Journal.JournalException _) {
+            // Whoever asks for the run itself says so.
+            return plan;
+        }
+    }
+
+    private static Refusal tooSmall(Plan plan, Disk.Room room, long bytes) {
+        return new Refusal(
+                "I did not plan to " + plan.title() + ".",
+                "The plan begins with a snapshot of " + (bytes >> MIB) + " MiB on my own disk, and only " + room.text()
+                        + "; my record needs " + ((room.neededBytes() / 2) >> MIB) + " MiB of them.",
+                "Make room there, for instance by moving old snapshots to another disk, then ask again.");
+    }
+
+    static long databaseBytes(ClusterState seen) {
+        return seen.answered().stream()
+                .mapToLong(view -> view.status().dbBytes())
+                .max()
+                .orElse(0);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Ears;
+import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Place;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Hears a shared chat (ChatPort.Shared) at a bot that stands by. What is said is kept for the bot that leads, which
+/// answers; where none leads it is refused at once, for nobody who sits there means it any more when one does. Only a
+/// `stop` is kept then, too.
+///
+/// Each thread of such a chat is one thing that was said, at one bot, and so names the delivery.
+public final class StandbyEngine implements Ears {
+    private final ChatPort.Live chat;
+    private final Grammar grammar;
+    private final Inbox inbox;
+    private final Supplier<Optional<String>> leader;
+    private final Throttle throttle;
+    private final Clock clock;
+
+    /// - `leader`: who leads; empty if nobody does
+    public StandbyEngine(
+            ChatPort.Live chat,
+            Grammar grammar,
+            Inbox inbox,
+            Supplier<Optional<String>> leader,
+            People people,
+            Clock clock) {
+        this.chat = chat;
+        this.grammar = grammar;
+        this.inbox = inbox;
+        this.leader = leader;
+        this.throttle = new Throttle(RateLimit.standard(), people, clock);
+        this.clock = clock;
+    }
+
+    @Override
+    public void hear(Incoming incoming) {
+        switch (throttle.hears(incoming)) {
+            case Throttle.No(var word) -> word.ifPresent(refusal -> refuse(incoming, refusal));
+            case Throttle.Yes _ when leader.get().isPresent() -> keep(incoming);
+            case Throttle.Yes _ when Counts.of(grammar, incoming) == Counts.ALWAYS -> keepForTheNext(incoming);
+            case Throttle.Yes _ -> refuse(incoming, nobodyLeads());
+        }
+    }
+
+    /// Said to the room: in the thread it would be taken for the answer, which the next leader gives.
+    private void keepForTheNext(Incoming incoming) {
+        if (keep(incoming)) {
+            chat.tell(
+                    new Place(incoming.place().room(), "announcement"),
+                    new Notice.Answered("No bot leads at the moment. The next one hears this `"
+                            + PlainText.line(incoming.text()) + "` before any run goes on."));
+        }
+    }
+
+    private boolean keep(Incoming incoming) {
+        var delivery = incoming.place().thread();
+        var kept = new Incoming(
+                incoming.account(), incoming.place(), incoming.text(), incoming.manner(), Optional.of(delivery));
+        try {
+            if (!inbox.keep(kept, clock.now())) {
+                throw new IllegalStateException("two things were said in the thread " + delivery);
+            }
+            return true;
+        } catch (JournalException e) {
+            chat.tell(
+                    incoming.place(),
+                    new Notice.Broken(
+                            "",
+                            "I could not hand this to the bot that leads: " + e.getMessage()
+                                    + ". Look at `status` before you say it again; it may be there all the same."));
+            return false;
+        }
+    }
+
+    private static Refusal nobodyLeads() {
+        return new Refusal(
+                "I did nothing, and kept nothing of it.",
+                "This bot stands by, and it sees no bot that leads.",
+                "Say it again in half a minute: one of the bots leads by then, unless the store is away.");
+    }
+
+    private void refuse(Incoming incoming, Refusal refusal) {
+        chat.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
+    }
+}

@@ -1,0 +1,168 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.run.Mark;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// One step of a plan, forward or back: what is done, what proves it, and what the guards say to it. Pure.
+record StepAttempt(Plan plan, Mark mark) {
+    /// A command on a host begins only at our word, so none begins after its connection is gone (docs/hosts.md).
+    /// One that has begun can be said twice; this only lets it come to its end.
+    private static final Duration HOST_BARRIER = Duration.ofSeconds(2);
+
+    Step step() {
+        return plan.step(mark.step());
+    }
+
+    /// Whether the way back has nothing to do here.
+    boolean isNothing() {
+        return mark.isBack() && step().undo() instanceof Undo.NotNeeded;
+    }
+
+    /// Whether the step only looks.
+    boolean isLook() {
+        return !mark.isBack() && !step().changes();
+    }
+
+    List<Action> actions() {
+        return mark.isBack() && step().undo() instanceof Undo.By(_, var actions, _)
+                ? actions
+                : List.of(step().action());
+    }
+
+    /// What is done now. On the way back nobody is started who has more than the cluster, or whose data cannot be read:
+    /// beside those who lack it, it would be overwritten. Its unit is unmasked and stays stopped.
+    List<Action> actions(ClusterState seen) {
+        return mark.isBack() && seen.health() instanceof ClusterHealth.Clear health
+                ? actions().stream()
+                        .map(action -> action instanceof Action.UnmaskAndStart(var host, var unit)
+                                        && !new Copies(seen, health).mayStart(host)
+                                ? new Action.UnmaskAndReload(host, unit)
+                                : action)
+                        .toList()
+                : actions();
+    }
+
+    /// Whether it takes a look at what a stopped member holds.
+    boolean startsAgain() {
+        return mark.isBack() && actions().stream().anyMatch(Action.UnmaskAndStart.class::isInstance);
+    }
+
+    Action action() {
+        return actions().getFirst();
+    }
+
+    /// Whether it is done. A proof counts only from the cluster that was approved.
+    Verdict proof(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear clear && !clear.id().equals(plan.clusterId())
+                ? Verdict.never("the endpoints answer as cluster " + clear.id() + " now, not as " + plan.clusterId())
+                : proof().on(seen);
+    }
+
+    private Check proof() {
+        return mark.isBack() && step().undo() instanceof Undo.By(_, _, var undone) ? undone : step().after();
+    }
+
+    /// What the guards have against it, in words without a full stop.
+    Optional<String> objection(ClusterState seen) {
+        if (action() instanceof Action.UnmaskAndStart(var host, _) && isEmpty(seen, host)) {
+            return Optional.of("etcd on " + host + " has no log to start with");
+        }
+        if (isBeyondGuarding() || givesBack()) {
+            return Optional.empty();
+        }
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? Guard.objection(Calls.change(action(), health), health, ours(health))
+                        .map(objection -> withoutStop(objection.why()))
+                : Optional.of("the cluster cannot be seen clearly now");
+    }
+
+    private static String withoutStop(String sentence) {
+        return sentence.substring(0, sentence.length() - 1);
+    }
+
+    /// Work on hosts of a cluster that has lost its quorum, and the one add that takes it from a lone voter;
+    /// their own checks stand before them.
+    private boolean isBeyondGuarding() {
+        return step().risk() == Risk.DISASTER
+                && (action() instanceof Action.OnHost || action() instanceof Action.AddVoter);
+    }
+
+    /// On the way back a host gets what it had, also while there is no quorum: its voter may be the one that lacks.
+    private boolean givesBack() {
+        return mark.isBack()
+                && action() instanceof Action.OnHost
+                && !(action() instanceof Action.Fence)
+                && action().change() instanceof Change.Free;
+    }
+
+    /// What a step before it on the way back was to put there may be missing.
+    private static boolean isEmpty(ClusterState seen, Address host) {
+        return seen.facts(host)
+                .flatMap(HostView.Facts::data)
+                .filter(data -> !data.tellsWhoItIs())
+                .isPresent();
+    }
+
+    /// Where the plan's own new member is or will be: the one that the latest step up to here adds, or else the
+    /// first. A plan that adds nobody may promote one that is there. Else it names a voter, which no learner is.
+    private Url ours(ClusterHealth.Clear now) {
+        return added(plan.steps().subList(0, mark.step()))
+                .reduce((_, later) -> later)
+                .or(() -> added(plan.steps()).findFirst())
+                .or(this::promoted)
+                .orElseGet(() -> now.voters().getFirst().peerUrls().getFirst());
+    }
+
+    private Optional<Url> promoted() {
+        return plan.steps().stream()
+                .flatMap(step -> step.action() instanceof Action.Promote(var url) ? Stream.of(url) : Stream.empty())
+                .findFirst();
+    }
+
+    private static Stream<Url> added(List<Step> steps) {
+        return steps.stream().flatMap(step -> step.action().adds().stream());
+    }
+
+    /// For how long a look has to tell that it has not happened, before it counts as not done.
+    Duration barrier(ClusterState seen) {
+        return action() instanceof Action.OnHost
+                ? HOST_BARRIER
+                : ElectionTimeout.on(seen.hosts()).forLateCall();
+    }
+
+    /// Whether this look could tell that it has not happened: of a call to etcd a clear picture does, of a command on
+    /// a host the host.
+    boolean canBeSeen(ClusterState seen) {
+        return action() instanceof Action.OnHost onHost
+                ? seen.facts(onHost.host()).isPresent()
+                : seen.health() instanceof ClusterHealth.Clear;
+    }
+
+    /// What was to be started and was, though its proof is not there yet: that a unit was started is one thing, that
+    /// its member answers is another. One that systemd starts over and over was started, too.
+    Optional<String> started(ClusterState seen) {
+        return action() instanceof Action.Starts start
+                ? seen.unit(start.host())
+                        .filter(unit -> unit.name().equals(start.unit()) && (unit.mainPid() > 0 || unit.crashLoops()))
+                        .map(_ -> start.unit() + " was started")
+                : Optional.empty();
+    }
+}

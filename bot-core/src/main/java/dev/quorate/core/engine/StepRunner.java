@@ -1,0 +1,319 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.notice.Leavings;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.Spool;
+import dev.quorate.core.run.Drift;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/// One step at a time: look, check, journal the intention, act, journal the outcome, look until it is proven.
+/// Each method answers whether the walk goes on.
+final class StepRunner implements AutoCloseable {
+    /// How long the check before a step may take to become true.
+    private static final Duration BEFORE = Duration.ofSeconds(10);
+    /// How long an unknown outcome is looked at before a person is asked.
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /// How often a step is tried whose act had an unknown outcome and is proven not to have happened. What fails in
+    /// the same way each time is not mended by saying it again.
+    private static final int TRIES = 3;
+
+    /// How long a step is put off, each time that etcd says "not now": 18 s in all. Mostly that is the five
+    /// seconds for which a peer has to be connected before etcd allows an add; a second more or less shows
+    /// in every recovery.
+    private static final List<Integer> DEFERRAL_SECONDS = List.of(2, 1, 1, 1, 1, 3, 4, 5);
+
+    private final Plan plan;
+    private final RunId run;
+    private final Ledger ledger;
+    private final Clock clock;
+    private final BooleanSupplier goingDown;
+    private final Looks looks;
+    private final ActionExecutor executor;
+    private final HostLogRecorder hostLog;
+    /// Since when the check before the step does not hold, over several rounds of the walk.
+    private Optional<Polling> unready = Optional.empty();
+
+    StepRunner(
+            Plan plan,
+            RunId run,
+            Engine.Watched cluster,
+            Ledger ledger,
+            Spool spool,
+            Clock clock,
+            BooleanSupplier goingDown) {
+        this.plan = plan;
+        this.run = run;
+        this.ledger = ledger;
+        this.clock = clock;
+        this.goingDown = goingDown;
+        this.looks = new Looks(plan, new Observer(cluster, clock), new CloserLook(cluster, clock), clock);
+        this.executor = new ActionExecutor(cluster);
+        this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, spool);
+    }
+
+    /// A step that nobody has touched yet.
+    boolean begin(Progress progress, Mark mark) throws InterruptedException {
+        var attempt = turnTo(mark);
+        var seen = settled(progress, mark);
+        var strange = Drift.of(progress, seen.fingerprint());
+        if (!strange.isEmpty()) {
+            return halt(
+                    progress,
+                    "The cluster is not the one that was approved: "
+                            + String.join(
+                                    "; ",
+                                    strange.stream()
+                                            .map(Fingerprint.Difference::words)
+                                            .toList()) + ".");
+        }
+        if (attempt.isNothing()) {
+            return verified(mark, "nothing to take back", seen, true);
+        }
+        if (attempt.proof(seen) instanceof Verdict.Holds(var words)) {
+            return verified(mark, words, seen, attempt.step().changes());
+        }
+        return attempt.isLook() ? prove(mark) : change(progress, attempt, seen);
+    }
+
+    private boolean change(Progress progress, StepAttempt attempt, ClusterState seen) throws InterruptedException {
+        var objection = attempt.objection(seen);
+        if (objection.isPresent()) {
+            return refused(progress, attempt.mark(), objection.get());
+        }
+        if (!attempt.mark().isBack()
+                && attempt.step().before().on(seen) instanceof Verdict.Not(var why, var hopeless)) {
+            return (!hopeless && comesRound()) || refused(progress, attempt.mark(), why);
+        }
+        return isHeldBack() || act(attempt, seen);
+    }
+
+    /// The walk comes round in a moment, with a new look at everything that speaks against the step. False when
+    /// that has gone on for long enough.
+    private boolean comesRound() throws InterruptedException {
+        var wait = unready.orElseGet(() -> new Polling(clock, BEFORE));
+        unready = Optional.of(wait);
+        if (!wait.more()) {
+            return false;
+        }
+        wait.pause();
+        looks.outdate();
+        return true;
+    }
+
+    /// Looking takes its time, in which somebody may have said stop; the walk comes round and stands still.
+    private boolean isHeldBack() {
+        return goingDown.getAsBoolean() || ledger.progress(run).stopAsked();
+    }
+
+    /// Acted; wait for the proof, hearing the host's journal meanwhile where the step says so.
+    boolean prove(Mark mark) throws InterruptedException {
+        var attempt = turnTo(mark);
+        var step = attempt.step();
+        hostLog.listen(mark, step.action());
+        Optional<StepTimeout> begun = Optional.empty();
+        while (true) {
+            var seen = looks.again();
+            var wait = begun.orElseGet(() -> new StepTimeout(step, seen, clock, how -> tell(mark, how)));
+            begun = Optional.of(wait);
+            hostLog.flush(mark);
+            switch (attempt.proof(seen)) {
+                case Verdict.Holds(var words) -> {
+                    return verified(mark, words, seen, false);
+                }
+                case Verdict.Not(var why, var hopeless) -> {
+                    // Nothing is half done where a step only looks, be it for an hour at a learner that catches up.
+                    if (attempt.isLook() ? isHeldBack() : goingDown.getAsBoolean()) {
+                        return true;
+                    }
+                    if (hopeless || !wait.more(seen)) {
+                        hostLog.end(mark);
+                        var late = hopeless ? why : why + wait.words();
+                        return go(new RunEvent.Failed(mark, late, step.changes()));
+                    }
+                }
+            }
+            looks.visitAgain(step.action());
+            wait.pause();
+        }
+    }
+
+    /// Intended, and nobody knows what came of it. Only looks.
+    boolean findOut(Mark mark) throws InterruptedException {
+        var attempt = turnTo(mark);
+        var wait = new Polling(clock, PATIENCE);
+        Optional<Duration> clearSince = Optional.empty();
+        while (true) {
+            var seen = looks.again();
+            switch (attempt.proof(seen)) {
+                case Verdict.Holds(var words) -> {
+                    return verified(mark, words, seen, false);
+                }
+                case Verdict.Not(var why, _) -> {
+                    clearSince = attempt.canBeSeen(seen)
+                            ? clearSince.or(() -> Optional.of(clock.elapsed()))
+                            : Optional.empty();
+                    if (clearSince
+                            .filter(since -> clock.elapsed().compareTo(since.plus(attempt.barrier(seen))) >= 0)
+                            .isPresent()) {
+                        var started = attempt.started(seen);
+                        return started.isPresent()
+                                ? go(new RunEvent.Acted(mark, List.of(started.get())))
+                                : notDone(mark, why);
+                    }
+                    if (goingDown.getAsBoolean()) {
+                        return true;
+                    }
+                    if (!wait.more()) {
+                        return needsPerson("Nobody can tell whether " + mark + " happened: " + why + ".");
+                    }
+                }
+            }
+            looks.visitAgain(attempt.action());
+            wait.pause();
+        }
+    }
+
+    /// Tried again, a few times; then a person decides, who reads what was answered the last time.
+    private boolean notDone(Mark mark, String why) {
+        var progress = ledger.progress(run);
+        if (progress.misses() + 1 < TRIES) {
+            return go(new RunEvent.NotDone(mark, why));
+        }
+        var answered = progress.phase() == Progress.Phase.UNKNOWN ? "; at last: " + progress.last() : "";
+        return go(new RunEvent.Failed(mark, "it did not happen, " + TRIES + " times: " + why + answered, false));
+    }
+
+    private void tell(Mark mark, String how) {
+        ledger.append(run, new RunEvent.Advanced(mark, how));
+    }
+
+    /// Breaks off what can be broken off once somebody says stop.
+    private EtcdPort.Transfer saving(Mark mark, ClusterState seen) {
+        var report = new TransferReport(clock);
+        var total = SnapshotSpace.databaseBytes(seen);
+        return bytes -> {
+            report.at(bytes, total).ifPresent(how -> tell(mark, how));
+            return !isHeldBack();
+        };
+    }
+
+    private StepAttempt turnTo(Mark mark) {
+        var attempt = new StepAttempt(plan, mark);
+        looks.turnTo(attempt.step());
+        return attempt;
+    }
+
+    private boolean act(StepAttempt attempt, ClusterState seen) throws InterruptedException {
+        var mark = attempt.mark();
+        var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
+        hostLog.listen(mark, attempt.action());
+        unready = Optional.empty();
+        if (!ledger.begin(run, new RunEvent.Intended(mark))) {
+            return true;
+        }
+        var actions = attempt.actions(attempt.startsAgain() ? looks.atData(seen) : seen);
+        looks.willAct(actions);
+        var acted = executor.on(actions, seen, plan.focus(), deadline, saving(mark, seen));
+        acted.view().ifPresent(looks::actedAndSaw);
+        hostLog.flush(mark);
+        return switch (acted.outcome()) {
+            case Outcome.Done(var notes) -> go(new RunEvent.Acted(mark, notes));
+            case Outcome.Unknown(var why) -> go(new RunEvent.Unknown(mark, why));
+            case Outcome.NotNow(var why) -> isHeldBack() ? go(new RunEvent.NotDone(mark, why)) : deferred(mark, why);
+            case Outcome.Refused(var why) -> {
+                hostLog.end(mark);
+                yield attempt.proof(looks.again()) instanceof Verdict.Holds
+                        ? go(new RunEvent.Acted(mark, List.of(why)))
+                        : go(new RunEvent.Failed(mark, why, false));
+            }
+        };
+    }
+
+    private boolean deferred(Mark mark, String why) throws InterruptedException {
+        var deferrals = ledger.progress(run).deferrals();
+        if (deferrals >= DEFERRAL_SECONDS.size()) {
+            return go(new RunEvent.Failed(mark, why + ", " + (deferrals + 1) + " times", false));
+        }
+        var pause = Duration.ofSeconds(DEFERRAL_SECONDS.get(deferrals));
+        go(new RunEvent.Deferred(mark, why, pause));
+        clock.pause(pause);
+        return true;
+    }
+
+    /// Before anything was changed the plan is simply void; later a person has to decide.
+    private boolean refused(Progress progress, Mark mark, String why) {
+        return (progress.touched() || mark.isBack())
+                ? go(new RunEvent.Failed(mark, why, false))
+                : close("Nothing was changed: " + why + ". Ask again for a plan of what is there now.");
+    }
+
+    private boolean halt(Progress progress, String why) {
+        return progress.touched()
+                ? needsPerson(
+                        why + " `retry` looks again and goes on only if it is as approved. " + Leavings.of(progress))
+                : close(why + " Nothing was changed; ask again for a plan of what is there now.");
+    }
+
+    private boolean close(String why) {
+        ledger.append(run, new RunEvent.Closed(RunState.VOID, why));
+        return false;
+    }
+
+    /// Answers that the walk does not go on.
+    boolean needsPerson(String why) {
+        ledger.append(
+                run, new RunEvent.NeedsPerson(why + Leavings.ofAbort(ledger.progress(run)), List.of("retry", "abort")));
+        return false;
+    }
+
+    private boolean go(RunEvent event) {
+        unready = Optional.empty();
+        ledger.append(run, event);
+        return true;
+    }
+
+    private boolean verified(Mark mark, String words, ClusterState seen, boolean already) throws InterruptedException {
+        hostLog.end(mark);
+        var visited = seen.hosts().stream()
+                .filter(host -> !host.evidence().at().isBefore(seen.at()))
+                .count();
+        var sources = seen.endpoints().size() + " endpoints and " + visited + (visited == 1 ? " host" : " hosts");
+        var evidence = new Evidence(seen.at(), sources, looks.age());
+        var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : new Quorum(0, 0);
+        return go(new RunEvent.Verified(mark, words, evidence, seen.fingerprint(), quorum, already));
+    }
+
+    /// A look without differences, or the last one when they did not go away.
+    private ClusterState settled(Progress progress, Mark mark) throws InterruptedException {
+        var wait = new Polling(clock, Rechecks.SETTLE);
+        var seen = looks.before(mark);
+        while (!Drift.of(progress, seen.fingerprint()).isEmpty() && wait.more()) {
+            wait.pause();
+            seen = looks.again();
+        }
+        return seen;
+    }
+
+    @Override
+    public void close() {
+        hostLog.close();
+    }
+}

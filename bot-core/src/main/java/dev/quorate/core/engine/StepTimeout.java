@@ -1,0 +1,92 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// How long the proof of a step is waited for. A member that joins gets the whole database before it answers anybody,
+/// so it has all the time in which its data grows, and some more to read what it got.
+final class StepTimeout {
+    /// What any disk reads and writes in a second.
+    private static final long BYTES_A_SECOND = 32L << 20;
+
+    /// etcd begins with two empty log segments of this size.
+    private static final long SEGMENTS = 2 * (64L << 20);
+
+    /// A member that loses its data on the way again and again gets nowhere.
+    private static final int MOST_BEGINNINGS = 3;
+
+    private final Optional<Address> joiner;
+    private final Consumer<String> tell;
+    private final TransferReport report;
+    private final Duration time;
+    private final Polling wait;
+    private final long total;
+    private long most;
+    private int beginnings;
+
+    /// `seen` is what was there when the waiting began; `tell` takes how far it has got.
+    StepTimeout(Step step, ClusterState seen, Clock clock, Consumer<String> tell) {
+        this.tell = tell;
+        joiner = step.action() instanceof Action.Start start ? Optional.of(start.host()) : Optional.empty();
+        total = databaseBytes(seen);
+        time = Duration.ofSeconds(step.waitSeconds() + (starts(step) ? total / BYTES_A_SECOND : 0));
+        wait = new Polling(clock, time);
+        report = new TransferReport(clock);
+    }
+
+    private static boolean starts(Step step) {
+        return step.action() instanceof Action.Starts || step.action() instanceof Action.UnmaskAndStart;
+    }
+
+    /// As the members say that answer; where none does, as large as the largest data on a host.
+    private static long databaseBytes(ClusterState seen) {
+        return seen.answered().stream()
+                .mapToLong(view -> view.status().dbBytes())
+                .max()
+                .orElseGet(() -> seen.hosts().stream()
+                        .flatMap(host -> host.seen().stream())
+                        .mapToLong(facts -> Math.max(0, facts.memberBytes() - SEGMENTS))
+                        .max()
+                        .orElse(0));
+    }
+
+    /// Whether it is worth waiting on, after this look.
+    boolean more(ClusterState seen) {
+        joiner.flatMap(seen::facts).map(HostView.Facts::memberBytes).ifPresent(this::grown);
+        return wait.more();
+    }
+
+    private void grown(long bytes) {
+        if (bytes < most && beginnings < MOST_BEGINNINGS) {
+            beginnings++;
+            most = bytes;
+        }
+        if (bytes > most) {
+            most = bytes;
+            wait.renew();
+        }
+        report.at(arrived(), total).ifPresent(tell);
+    }
+
+    private long arrived() {
+        return Math.max(0, most - SEGMENTS);
+    }
+
+    void pause() throws InterruptedException {
+        wait.pause();
+    }
+
+    /// How long it was waited for in vain, to stand behind what is missing.
+    String words() {
+        return arrived() > 0
+                ? "; " + report.words(total) + ". `retry` goes on waiting and keeps what has arrived"
+                : " after " + time.toSeconds() + " s";
+    }
+}

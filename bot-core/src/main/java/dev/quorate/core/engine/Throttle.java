@@ -1,0 +1,76 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Keeps one person, or a program with a person's account, from making all others wait: what is more than the
+/// allowance is not kept, not answered and has no effect. Asked before anything is written, for writing is
+/// what all share.
+final class Throttle {
+    /// Accounts that nobody knows are counted, too, and there may be any number of them.
+    private static final int MOST = 10_000;
+
+    private static final Duration BETWEEN_WORDS = Duration.ofMinutes(1);
+
+    private final RateLimit rateLimit;
+    private final People people;
+    private final Clock clock;
+    private final Map<String, Used> used = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Used> eldest) {
+            return size() > MOST;
+        }
+    };
+
+    /// - `free`: when all of the allowance is there again
+    /// - `told`: when they were last told that it is not
+    private record Used(Duration free, Optional<Duration> told) {}
+
+    sealed interface Heard {}
+
+    record Yes() implements Heard {}
+
+    /// - `word`: what to say to that; empty where it was said a moment ago
+    record No(Optional<Refusal> word) implements Heard {}
+
+    Throttle(RateLimit rateLimit, People people, Clock clock) {
+        this.rateLimit = rateLimit;
+        this.people = people;
+        this.clock = clock;
+    }
+
+    Heard hears(Incoming incoming) {
+        var account = incoming.account();
+        return hears(
+                people.whois(account).map(person -> "person " + person.name()).orElseGet(() -> "account " + account));
+    }
+
+    private synchronized Heard hears(String who) {
+        var now = clock.elapsed();
+        var before = used.getOrDefault(who, new Used(now, Optional.empty()));
+        var free = (before.free().compareTo(now) > 0 ? before.free() : now).plus(rateLimit.each());
+        if (free.minus(now).compareTo(rateLimit.each().multipliedBy(rateLimit.atOnce())) <= 0) {
+            used.put(who, new Used(free, before.told()));
+            return new Yes();
+        }
+        if (before.told()
+                .filter(at -> now.minus(BETWEEN_WORDS).compareTo(at) < 0)
+                .isPresent()) {
+            return new No(Optional.empty());
+        }
+        used.put(who, new Used(before.free(), Optional.of(now)));
+        return new No(Optional.of(new Refusal(
+                "I did not hear this.",
+                "You said more than " + rateLimit.atOnce() + " things at once, and others wait meanwhile.",
+                "Say it again more slowly: I hear one every " + rateLimit.each().toSeconds()
+                        + " s until you have been quiet for a while.")));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.notice.TransferText;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.Optional;
+
+/// When people are told how far a transfer has got, and what. Nothing is said of a short one. Later it is said often
+/// enough to see that it moves, and seldom enough for the record of a long one.
+final class TransferReport {
+    private static final Duration FIRST = Duration.ofSeconds(5);
+    private static final Duration OFTEN = Duration.ofSeconds(10);
+    private static final Duration SELDOM = Duration.ofSeconds(30);
+    private static final Duration LONG = Duration.ofMinutes(10);
+    private static final long NANOS_A_SECOND = 1_000_000_000L;
+
+    private final Clock clock;
+    private final Duration begun;
+    private long bytes;
+    private Duration moved;
+    private long told;
+    private Duration toldAt;
+    private Duration next;
+
+    TransferReport(Clock clock) {
+        this.clock = clock;
+        begun = clock.elapsed();
+        moved = begun;
+        toldAt = begun;
+        next = begun.plus(FIRST);
+    }
+
+    /// What to say now, if anything. `total` is 0 where nobody knows how much it will be.
+    Optional<String> at(long arrived, long total) {
+        var now = clock.elapsed();
+        if (arrived != bytes) {
+            bytes = arrived;
+            moved = now;
+        }
+        if (now.compareTo(next) < 0 || bytes == 0) {
+            return Optional.empty();
+        }
+        var words = words(total);
+        told = bytes;
+        toldAt = now;
+        next = now.plus(now.minus(begun).compareTo(LONG) < 0 ? OFTEN : SELDOM);
+        return Optional.of(words);
+    }
+
+    String words(long total) {
+        var now = clock.elapsed();
+        var nanos = Math.max(1, now.minus(toldAt).toNanos());
+        var rate = (long) ((double) Math.max(0, bytes - told) * NANOS_A_SECOND / nanos);
+        return new TransferText(bytes, total, rate, now.minus(moved)).words();
+    }
+}

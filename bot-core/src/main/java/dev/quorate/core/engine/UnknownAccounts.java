@@ -1,0 +1,34 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.People;
+
+/// What accounts hear that nobody is known by.
+final class UnknownAccounts {
+    private UnknownAccounts() {}
+
+    static Notice told(People.Account account) {
+        return new Notice.Refused(refusal(account), Notice.Audience.ASKER);
+    }
+
+    static Refusal refusal(People.Account account) {
+        return refusal("I did nothing.", account);
+    }
+
+    /// - `what`: what was not done
+    static Refusal refusal(String what, People.Account account) {
+        if (account.by().isPresent()) {
+            return new Refusal(
+                    what,
+                    "Nobody speaks for " + account.id()
+                            + " here: `allow-as` is off, or nobody under `people` is called that.",
+                    "Have them say it themselves.");
+        }
+        return new Refusal(
+                what,
+                "I do not know who " + account + " is, and an unknown account decides nothing.",
+                "Have `" + account.chat() + ": " + account.id()
+                        + "` added to a person under `people` in my configuration.");
+    }
+}

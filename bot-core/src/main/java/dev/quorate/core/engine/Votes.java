@@ -1,0 +1,323 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.Eligibility;
+import dev.quorate.core.approval.Facts;
+import dev.quorate.core.approval.Permit;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.approval.Vote;
+import dev.quorate.core.command.Heard;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/// Votes on posted plans. One at a time, so that two last votes cannot both start a run; each is journaled
+/// before it has any effect, and each refusal is journaled once with its reason.
+///
+/// A refusal of a vote is an event of its run like any other, so each room where the run is shown is told
+/// it once, also those of other chats: whoever watches over a plan is to see who tried what. The voter
+/// alone gets an answer where they spoke, and nowhere else. What was said about no plan is an answer only,
+/// and no event.
+final class Votes {
+    private final Rooms rooms;
+    private final Ledger ledger;
+    private final Notifier notifier;
+    private final People people;
+    private final ApproverCheck approverCheck;
+    private final Clock clock;
+    private final Expiry expiry;
+
+    Votes(
+            Rooms rooms,
+            Ledger ledger,
+            Notifier notifier,
+            People people,
+            ApproverCheck approverCheck,
+            Expiry expiry,
+            Clock clock) {
+        this.rooms = rooms;
+        this.ledger = ledger;
+        this.notifier = notifier;
+        this.people = people;
+        this.approverCheck = approverCheck;
+        this.expiry = expiry;
+        this.clock = clock;
+    }
+
+    /// Everybody is looked up first, outside of the lock: a chat that answers slowly holds nobody up.
+    void approve(Incoming incoming, Heard.Approve said) {
+        var run = waiting(incoming, said.plan());
+        var facts = run.map(plan -> approverCheck.facts(plan, rooms.of(plan), incoming))
+                .orElseGet(() -> approverCheck.facts(incoming, Optional.of("its card is on its way")));
+        onPlan(
+                incoming,
+                said.plan(),
+                facts,
+                (progress, person) -> cast(
+                        incoming,
+                        lapse(progress, facts),
+                        person,
+                        new Vote.Yes(
+                                person.name(),
+                                incoming.account().toString(),
+                                progress.digest(),
+                                clock.now(),
+                                said.reason(),
+                                said.cluster()),
+                        facts));
+    }
+
+    private Optional<Progress> waiting(Incoming incoming, String digest) {
+        var here = people.whois(incoming.account()).isEmpty()
+                ? List.<Progress>of()
+                : ledger.named(digest, rooms.clusters(incoming));
+        return here.size() == 1 && here.getFirst().state() == RunState.WAITING
+                ? Optional.of(here.getFirst())
+                : Optional.empty();
+    }
+
+    void deny(Incoming incoming, Heard.Deny said) {
+        var facts = approverCheck.facts(incoming, Optional.empty());
+        onPlan(
+                incoming,
+                said.plan(),
+                facts,
+                (progress, person) -> cast(
+                        incoming,
+                        progress,
+                        person,
+                        new Vote.No(
+                                person.name(),
+                                incoming.account().toString(),
+                                progress.digest(),
+                                clock.now(),
+                                said.reason()),
+                        facts));
+    }
+
+    void withdraw(Incoming incoming, Heard.Withdraw said) {
+        onPlan(incoming, said.plan(), approverCheck.facts(incoming, Optional.empty()), (progress, person) -> {
+            if (!person.name().equals(progress.request().asker())) {
+                refuse(
+                        incoming,
+                        progress,
+                        person,
+                        new Refusal(
+                                "Plan " + said.plan() + " was not withdrawn.",
+                                "Only " + progress.request().asker() + " asked for it.",
+                                "Say `deny " + said.plan() + " because ...`."));
+            } else {
+                ledger.append(
+                        progress.run(), new RunEvent.Closed(RunState.DENIED, person.name() + " withdrew the plan."));
+            }
+        });
+    }
+
+    /// Closes what nobody decided in time.
+    synchronized void expire() {
+        var open = ledger.open();
+        expiry.keep(open);
+        open.stream()
+                .filter(progress -> progress.state() == RunState.WAITING)
+                .filter(expiry::isOver)
+                .forEach(progress -> ledger.append(
+                        progress.run(),
+                        new RunEvent.Closed(
+                                RunState.EXPIRED, expired(progress) + ". Ask again for a plan of what is there now.")));
+    }
+
+    private String expired(Progress progress) {
+        var request = progress.request();
+        return clock.now().isBefore(request.posted())
+                ? "It was posted at " + request.posted()
+                        + ", which is later than now by my clock: that was set back, and"
+                        + " the plan does not wait any longer"
+                : (progress.votes().isEmpty() ? "Nobody decided" : "Not enough people approved") + " until "
+                        + request.expires();
+    }
+
+    /// After a start: the configuration may know other people than the one under which this plan was asked for.
+    synchronized void review(Progress found) {
+        var facts = approverCheck.known(found);
+        Eligibility.orphaned(found.request(), facts.asker().person()).ifPresentOrElse(why -> close(found, why), () -> {
+            var _ = lapse(found, facts);
+        });
+    }
+
+    /// Takes back each vote that does not count any more, and only that. The plan waits for another one.
+    private Progress lapse(Progress progress, Facts facts) {
+        var now = progress;
+        for (var lapsed :
+                Eligibility.lapsed(progress.request(), progress.votes(), facts).entrySet()) {
+            var vote = lapsed.getKey();
+            now = ledger.append(
+                    progress.run(), new RunEvent.VoteLapsed(vote.person(), vote.account(), lapsed.getValue()));
+        }
+        return now;
+    }
+
+    private void close(Progress progress, String why) {
+        ledger.append(
+                progress.run(),
+                new RunEvent.Closed(
+                        RunState.VOID, why + " Nothing was changed; ask again for a plan of what is there now."));
+    }
+
+    /// What follows from the votes on record, where it could not be written down after the last of them.
+    synchronized void follow() {
+        ledger.open().stream()
+                .filter(progress -> progress.state() == RunState.WAITING)
+                .forEach(this::follow);
+    }
+
+    private void follow(Progress progress) {
+        var ruling = Ruling.of(progress.request(), progress.votes(), clock.now());
+        if (ruling instanceof Ruling.Denied(var no)) {
+            close(progress, no);
+        } else if (ruling instanceof Ruling.Permitted(var permit)
+                && clock.now().isBefore(progress.request().expires())) {
+            rooms.queue(permit.plan().ask().cluster())
+                    .filter(queue -> queue.closed().isEmpty())
+                    .ifPresent(queue -> begin(queue, progress, permit));
+        }
+    }
+
+    private void begin(RunQueue queue, Progress progress, Permit permit) {
+        var by = permit.votes().stream().map(Vote::person).toList();
+        queue.walk(permit, progress.run(), new RunEvent.Permitted(by));
+    }
+
+    private void close(Progress progress, Vote.No no) {
+        ledger.append(progress.run(), new RunEvent.Closed(RunState.DENIED, no.person() + " denied it: " + no.reason()));
+    }
+
+    private synchronized void onPlan(
+            Incoming incoming, String digest, Facts facts, BiConsumer<Progress, Person> decision) {
+        expire();
+        var here = ledger.named(digest, rooms.clusters(incoming));
+        if (here.size() != 1) {
+            tell(
+                    incoming,
+                    new Refusal(
+                            Eligibility.NOT_COUNTED,
+                            here.isEmpty()
+                                    ? "No open plan in this room begins with " + digest + "."
+                                    : "Several plans begin with " + digest + ".",
+                            here.isEmpty()
+                                    ? "Ask `status` for what is open; a plan that expired has to be asked for again."
+                                    : "Type more of it."));
+            return;
+        }
+        var progress = here.getFirst();
+        var person = people.whois(incoming.account());
+        var doubt = facts.voter(incoming.account().toString()).doubt();
+        if (person.isEmpty()) {
+            refuse(incoming, progress, "", UnknownAccounts.refusal(Eligibility.NOT_COUNTED, incoming.account()));
+        } else if (progress.state() != RunState.WAITING) {
+            refuse(
+                    incoming,
+                    progress,
+                    person.get(),
+                    new Refusal(
+                            Eligibility.NOT_COUNTED,
+                            "Plan " + progress.digest() + " is "
+                                    + progress.state().word() + " already.",
+                            "Ask `status`."));
+        } else if (doubt.isPresent()) {
+            refuse(
+                    incoming,
+                    progress,
+                    person.get(),
+                    new Refusal(
+                            Eligibility.NOT_COUNTED,
+                            doubt.get().why(),
+                            doubt.get().instead()));
+        } else {
+            decision.accept(progress, person.get());
+        }
+    }
+
+    private void cast(Incoming incoming, Progress progress, Person person, Vote vote, Facts facts) {
+        switch (Ruling.with(progress.request(), progress.votes(), vote, facts, clock.now())) {
+            case Ruling.NotCounted(var refusal) -> {
+                refuse(incoming, progress, person, refusal);
+                if (vote instanceof Vote.Yes) {
+                    Eligibility.orphaned(progress.request(), facts.asker().person())
+                            .ifPresent(why -> close(progress, why));
+                }
+            }
+            case Ruling.Expired _, Ruling.Waiting _ -> {
+                count(progress, vote);
+                confirm(incoming, progress, vote);
+            }
+            case Ruling.Denied(var no) -> {
+                count(progress, vote);
+                close(progress, no);
+                confirm(incoming, progress, vote);
+            }
+            case Ruling.Permitted(var permit) -> permit(incoming, progress, person, vote, permit);
+        }
+    }
+
+    private void permit(Incoming incoming, Progress progress, Person person, Vote vote, Permit permit) {
+        var queue = rooms.queue(permit.plan().ask().cluster()).orElseThrow();
+        var closed = queue.closed();
+        if (closed.isPresent()) {
+            refuse(
+                    incoming,
+                    progress,
+                    person,
+                    new Refusal(
+                            Eligibility.NOT_COUNTED,
+                            closed.get().why(),
+                            "When that has changed, say `approve " + progress.digest() + "` again."));
+            return;
+        }
+        count(progress, vote);
+        begin(queue, progress, permit);
+        confirm(incoming, progress, vote);
+    }
+
+    private void count(Progress progress, Vote vote) {
+        ledger.append(progress.run(), new RunEvent.Voted(vote));
+    }
+
+    /// Said last: if it cannot be said, what follows from the vote has happened all the same.
+    private void confirm(Incoming incoming, Progress progress, Vote vote) {
+        if (!progress.places().contains(incoming.place())) {
+            notifier.tell(
+                    incoming.place(),
+                    new Notice.VoteCast(
+                            progress.run(),
+                            progress.digest().brief(),
+                            vote.person(),
+                            true,
+                            "Your vote on " + progress.digest() + " counts.",
+                            Notice.Audience.ASKER));
+        }
+    }
+
+    private void refuse(Incoming incoming, Progress progress, Person person, Refusal refusal) {
+        refuse(incoming, progress, person.name(), refusal);
+    }
+
+    /// The voter hears it where they spoke, too; and there only, if the run has ended meanwhile.
+    private void refuse(Incoming incoming, Progress progress, String name, Refusal refusal) {
+        var event = new RunEvent.VoteRefused(name, incoming.account().toString(), refusal);
+        if (ledger.hear(progress.run(), event).isEmpty() || !progress.places().contains(incoming.place())) {
+            tell(incoming, refusal);
+        }
+    }
+
+    private void tell(Incoming incoming, Refusal refusal) {
+        notifier.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ASKER));
+    }
+}

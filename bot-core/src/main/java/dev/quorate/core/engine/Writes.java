@@ -1,0 +1,36 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+
+/// Tries a write at each member that reads from a quorum. One that takes none is not well.
+record Writes(EtcdPort etcd) {
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    ClusterState in(ClusterState seen) {
+        return seen.with(seen.endpoints().stream().map(this::tried).toList());
+    }
+
+    private EndpointView tried(EndpointView view) {
+        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current
+                ? switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
+                    case Outcome.Done _ -> view;
+                    case Outcome.Refused(var why) -> takesNone(answered, why);
+                    case Outcome.NotNow(var why) -> takesNone(answered, why);
+                    case Outcome.Unknown(var why) -> takesNone(answered, why);
+                }
+                : view;
+    }
+
+    private static EndpointView takesNone(EndpointView.Answered answered, String why) {
+        return new EndpointView.Answered(
+                answered.endpoint(),
+                answered.evidence(),
+                answered.status(),
+                new EndpointView.NotCurrent("it takes no write yet: " + why));
+    }
+}

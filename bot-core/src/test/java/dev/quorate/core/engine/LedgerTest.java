@@ -1,0 +1,92 @@
+package dev.quorate.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.Witness;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.run.Walks;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+final class LedgerTest {
+    private final SettableClock clock = new SettableClock(Walks.request().posted());
+    private final MemoryJournal journal = new MemoryJournal();
+    private final Notifier notifier = new Notifier(journal.store().outbox(), clock);
+    private final Ledger ledger = new Ledger(
+            journal, notifier, new EndpointChooser(List.of()), new CheckpointSender(Witness.NOBODY, notifier), clock);
+
+    /// The database failed over to a server that had not heard of the last plan.
+    @Test
+    void a_plan_that_the_store_has_lost_holds_up_no_vote_on_another() {
+        var lost = new MemoryJournal();
+        var kept = new AtomicReference<Journal>(lost);
+        var failing = new Ledger(
+                new Failover(kept),
+                notifier,
+                new EndpointChooser(List.of()),
+                new CheckpointSender(Witness.NOBODY, notifier),
+                clock);
+        var run = failing.propose(Walks.request(), Walks.PLACE, List.of()).run();
+        kept.set(journal);
+        var end = new RunEvent.Closed(RunState.EXPIRED, "Nobody decided.");
+        assertThatThrownBy(() -> failing.append(run, end)).isInstanceOf(JournalException.class);
+        assertThat(failing.open()).isEmpty();
+        assertThatThrownBy(() -> failing.append(run, end))
+                .isInstanceOf(JournalException.class)
+                .hasMessageContaining("has nothing of run " + run);
+    }
+
+    private record Failover(AtomicReference<Journal> now) implements Journal {
+        @Override
+        public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
+            return now.get().append(run, behind, at, event, letters);
+        }
+
+        @Override
+        public List<Entry> entries(RunId run) {
+            return now.get().entries(run);
+        }
+
+        @Override
+        public List<RunId> runs() {
+            return now.get().runs();
+        }
+
+        @Override
+        public List<RunId> runs(ClusterName cluster) {
+            return now.get().runs(cluster);
+        }
+
+        @Override
+        public List<RunId> open() {
+            return now.get().open();
+        }
+    }
+
+    /// A second click on Approve, or a `stop`, may have found the run open a moment ago.
+    @Test
+    void a_word_to_a_run_that_has_just_ended_is_not_put_on_record_and_is_no_bug() {
+        var run = ledger.propose(Walks.request(), Walks.PLACE, List.of()).run();
+        var word = new RunEvent.VoteRefused("dave", "unix:dave", new Refusal("a.", "b.", "c."));
+        assertThat(ledger.hear(run, word)).isPresent();
+        ledger.append(run, new RunEvent.Closed(RunState.DONE, "The end."));
+        assertThat(ledger.hear(run, word)).isEmpty();
+        assertThat(journal.entries(run))
+                .extracting(Entry::event)
+                .hasSize(3)
+                .last()
+                .isInstanceOf(RunEvent.Closed.class);
+    }
+}

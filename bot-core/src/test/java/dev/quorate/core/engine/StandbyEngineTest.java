@@ -1,0 +1,135 @@
+package dev.quorate.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.People.Account;
+import dev.quorate.core.rehearsal.MemoryInbox;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.ScriptedChat;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Place;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class StandbyEngineTest {
+    private static final Account ALICE = new Account("unix", "alice");
+
+    private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
+    private final ScriptedChat chat = new ScriptedChat("console");
+    private final MemoryInbox inbox = new MemoryInbox();
+    private Optional<String> leader = Optional.of("ada");
+
+    private StandbyEngine on(Inbox kept) {
+        var people = new Roster(Map.of(ALICE, new Person("alice", Set.of("etcd-oncall"))));
+        return new StandbyEngine(chat, new Grammar(List.of()), kept, () -> leader, people, clock);
+    }
+
+    private static Incoming said(String thread) {
+        return new Incoming(ALICE, new Place("console:ops", thread), "status");
+    }
+
+    @Test
+    void what_is_said_is_kept_for_the_leader_under_its_thread_and_nothing_is_answered() {
+        on(inbox).hear(said("t1"));
+        assertThat(inbox.kept())
+                .containsExactly(new Incoming(
+                        ALICE, new Place("console:ops", "t1"), "status", Incoming.Manner.ADDRESSED, Optional.of("t1")));
+        assertThat(chat.told()).isEmpty();
+    }
+
+    @Test
+    void where_nobody_leads_it_is_refused_at_once_and_not_kept() {
+        leader = Optional.empty();
+        on(inbox).hear(said("t1"));
+        assertThat(inbox.kept()).isEmpty();
+        assertThat(chat.told()).singleElement().satisfies(told -> {
+            assertThat(told.place()).isEqualTo(new Place("console:ops", "t1"));
+            assertThat(told.notice()).isInstanceOf(Notice.Refused.class);
+            assertThat(told.notice().text()).contains("kept nothing of it", "it sees no bot that leads");
+        });
+    }
+
+    /// Whoever leads next hears it before any run goes on.
+    @Test
+    void a_stop_is_kept_also_where_nobody_leads() {
+        leader = Optional.empty();
+        var stop = new Incoming(ALICE, new Place("console:ops", "t1"), "stop");
+        on(inbox).hear(stop);
+        assertThat(inbox.kept()).extracting(Incoming::text).containsExactly("stop");
+        assertThat(chat.told()).singleElement().satisfies(told -> {
+            assertThat(told.place()).isEqualTo(new Place("console:ops", "announcement"));
+            assertThat(told.notice().text())
+                    .isEqualTo("No bot leads at the moment. The next one hears this `stop` before any run goes on.");
+        });
+    }
+
+    @Test
+    void what_may_or_may_not_be_in_the_store_is_said_to_be_in_doubt() {
+        on(new Unreachable(inbox)).hear(said("t1"));
+        assertThat(chat.told())
+                .singleElement()
+                .satisfies(told -> assertThat(told.notice())
+                        .isEqualTo(new Notice.Broken(
+                                "",
+                                "I could not hand this to the bot that leads: the store is away. Look at `status`"
+                                        + " before you say it again; it may be there all the same.")));
+    }
+
+    @Test
+    void whoever_says_too_much_is_kept_no_further_and_told_once() {
+        var engine = on(inbox);
+        for (var number = 0; number < 1_000; number++) {
+            engine.hear(said("t" + number));
+        }
+        assertThat(inbox.kept()).hasSize(60);
+        assertThat(chat.told()).hasSize(1);
+        assertThat(chat.told().getFirst().notice().text()).contains("Say it again more slowly");
+    }
+
+    @Test
+    void two_things_are_never_taken_for_one() {
+        var engine = on(inbox);
+        engine.hear(said("t1"));
+        var again = said("t1");
+        assertThatThrownBy(() -> engine.hear(again)).isInstanceOf(IllegalStateException.class);
+        assertThat(inbox.kept()).hasSize(1);
+    }
+
+    private record Unreachable(Inbox inbox) implements Inbox {
+        @Override
+        public boolean keep(Incoming incoming, Instant at) {
+            throw new JournalException("the store is away");
+        }
+
+        @Override
+        public boolean begin(Incoming incoming) {
+            return inbox.begin(incoming);
+        }
+
+        @Override
+        public void done(Incoming incoming) {
+            inbox.done(incoming);
+        }
+
+        @Override
+        public List<Incoming> kept() {
+            return inbox.kept();
+        }
+
+        @Override
+        public List<Left> left(Instant now) {
+            return inbox.left(now);
+        }
+    }
+}

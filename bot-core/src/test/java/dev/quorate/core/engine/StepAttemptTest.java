@@ -1,0 +1,59 @@
+package dev.quorate.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Plans;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.core.run.Mark;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// What the guards say to taking back step 2, which has stopped and masked the member on 10.0.1.2.
+final class StepAttemptTest {
+    private final StepAttempt release = new StepAttempt(Plans.replace(), Mark.back(2));
+
+    private static Scene fenced() {
+        return Plans.scene().host(2, SceneHost::fenced);
+    }
+
+    @Test
+    void a_member_gets_its_unit_back_also_where_quorum_was_lost_meanwhile() {
+        assertThat(release.objection(fenced().state())).isEmpty();
+        assertThat(release.objection(fenced().silent(1).silent(3).state())).isEmpty();
+        assertThat(new StepAttempt(Plans.replace(), Mark.forward(2))
+                        .objection(fenced().silent(1).silent(3).state()))
+                .isPresent();
+    }
+
+    /// A person may have said to go on though its data could not be put back.
+    @Test
+    void etcd_is_not_started_where_its_data_is_gone() {
+        assertThat(release.objection(fenced().host(2, SceneHost::wiped).state()))
+                .contains("etcd on 10.0.1.2 has no log to start with");
+    }
+
+    /// A plan may promote a learner that somebody else has added.
+    @Test
+    void the_learner_that_a_plan_promotes_is_its_own() {
+        var seen = Scene.of(3).silent(2).learner(4).state();
+        var promotion = new Step(
+                "Promote",
+                Risk.CHANGING,
+                "10.0.1.4",
+                new Check.Anything(),
+                new Action.Promote(Scene.peer(4)),
+                new ClusterCheck.Joined(Scene.peer(4), false),
+                new Undo.Impossible("it votes"),
+                30);
+        var plan = Plans.of(Plans.ask("alice", Optional.empty()), seen, List.of(promotion));
+        assertThat(new StepAttempt(plan, Mark.forward(1)).objection(seen)).isEmpty();
+    }
+}

@@ -1,0 +1,5 @@
+/// Specs of the shell's parts that need no runbook.
+@NullMarked
+package dev.quorate.core.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,131 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.Mailroom;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The wall clock of the bot's machine is set while a plan is made, waits and runs: by ten minutes, by the hour of a
+/// summer time, by a leap second. Labels change, decisions do not.
+final class ClockJumpsTest {
+    private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
+
+    @ParameterizedTest
+    @ValueSource(longs = {-3600, -600, -1, 1, 600})
+    void a_clock_that_is_set_at_any_act_changes_neither_what_is_done_nor_how_often(long seconds) throws Exception {
+        var undisturbed = acts(Integer.MAX_VALUE, Duration.ZERO);
+        assertThat(undisturbed).hasSizeGreaterThan(8);
+        for (var act = 1; act <= undisturbed.size(); act++) {
+            assertThat(acts(act, Duration.ofSeconds(seconds)))
+                    .as("set by %d s before act %d", seconds, act)
+                    .isEqualTo(undisturbed);
+        }
+    }
+
+    private static List<String> acts(int act, Duration by) throws InterruptedException {
+        try (var room = new Mailroom()) {
+            var plan = room.plan();
+            room.meddler.beforeAct(act, () -> room.clock.set(by));
+            room.reply("bob", "approve " + plan);
+            ends(room);
+            assertThat(room.texts()).noneMatch(text -> text.matches("(?s).*[ (]-[0-9]+ m?s.*"));
+            return room.cluster.acts().stream()
+                    .map(done -> done.split("[ \\[]", 2)[0])
+                    .toList();
+        }
+    }
+
+    /// Done, or it stands still before anything was changed: a snapshot that is older than its plan by the clock
+    /// proves nothing. The clock is set right then, and somebody asks anew.
+    private static void ends(Mailroom room) throws InterruptedException {
+        var end = room.await(letter -> letter.notice() instanceof Notice.RunChanged run
+                && (run.state() == RunState.DONE || run.state() == RunState.NEEDS_PERSON));
+        if (end.text().contains("there is no verified snapshot that young")) {
+            assertThat(end.text()).contains("Nothing has been changed.", "`abort`");
+            assertThat(room.cluster.acts()).isEmpty();
+            room.clock.set(
+                    Duration.between(room.clock.now(), room.clock.steady().now()));
+            room.reply("carol", "abort");
+            room.await(() -> room.journal.open().isEmpty());
+            room.clock.advance(Duration.ofMinutes(1));
+            room.reply("bob", "approve " + room.plan());
+        }
+        room.awaits(RunState.DONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-3600, -600, -1, 1, 600})
+    void a_clock_that_is_set_while_a_plan_is_made_leaves_a_plan_that_runs(long seconds) throws Exception {
+        try (var room = new Mailroom()) {
+            room.meddler.afterLooks(2, () -> room.clock.set(Duration.ofSeconds(seconds)));
+            var plan = room.plan();
+            room.tick();
+            room.reply("bob", "approve " + plan);
+            ends(room);
+            assertThat(room.texts()).noneMatch(text -> text.matches("(?s).*[ (]-[0-9]+ m?s.*"));
+        }
+    }
+
+    @Test
+    void a_clock_that_is_set_back_keeps_no_plan_open() throws Exception {
+        try (var room = new Mailroom()) {
+            var plan = room.plan();
+            room.tick();
+            room.clock.set(TEN_MINUTES.negated());
+            room.clock.advance(Duration.ofMinutes(15));
+            approves(room, plan);
+            room.awaits(RunState.EXPIRED);
+            assertThat(room.cluster.acts()).isEmpty();
+        }
+    }
+
+    @Test
+    void set_back_it_takes_no_time_from_a_plan_either() throws Exception {
+        try (var room = new Mailroom()) {
+            var plan = room.plan();
+            room.tick();
+            room.clock.set(TEN_MINUTES.negated());
+            room.clock.advance(Duration.ofMinutes(14));
+            approves(room, plan);
+            room.awaits(RunState.DONE);
+        }
+    }
+
+    @Test
+    void a_clock_that_is_set_forward_past_the_time_on_its_card_closes_a_plan() throws Exception {
+        try (var room = new Mailroom()) {
+            var plan = room.plan();
+            room.clock.set(TEN_MINUTES);
+            room.clock.advance(Duration.ofMinutes(5));
+            approves(room, plan);
+            assertThat(room.awaits(RunState.EXPIRED).text()).contains("Nobody decided until 2026-11-22T02:26:");
+            assertThat(room.cluster.acts()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_plan_that_was_found_after_a_start_waits_no_longer_than_its_rule_says() throws Exception {
+        try (var room = new Mailroom()) {
+            var plan = room.plan();
+            room.dies();
+            room.clock.set(Duration.ofHours(1).negated());
+            room.returns();
+            room.tick();
+            room.clock.advance(Duration.ofMinutes(15));
+            approves(room, plan);
+            room.awaits(RunState.EXPIRED);
+            assertThat(room.cluster.acts()).isEmpty();
+        }
+    }
+
+    private static void approves(Mailroom room, String plan) {
+        room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quorate.runbooks.engine;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// A journal that takes some events with an error: without a trace, or after it has written them.
+record FailingAppends(Journal journal, Predicate<RunEvent> lost, Predicate<RunEvent> unanswered) implements Journal {
+    @Override
+    public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
+        if (lost.test(event)) {
+            throw new JournalException("the disk is full");
+        }
+        var entry = journal.append(run, behind, at, event, letters);
+        if (unanswered.test(event)) {
+            throw new JournalException("no answer");
+        }
+        return entry;
+    }
+
+    @Override
+    public List<Entry> entries(RunId run) {
+        return journal.entries(run);
+    }
+
+    @Override
+    public List<RunId> runs() {
+        return journal.runs();
+    }
+
+    @Override
+    public List<RunId> runs(ClusterName cluster) {
+        return journal.runs(cluster);
+    }
+
+    @Override
+    public List<RunId> open() {
+        return journal.open();
+    }
+}

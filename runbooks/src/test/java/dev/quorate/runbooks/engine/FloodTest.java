@@ -1,0 +1,38 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.Mailroom;
+import org.junit.jupiter.api.Test;
+
+/// One person who types more than anybody can read, in the room in which others decide.
+final class FloodTest {
+    private static final int HEARD = 60;
+
+    @Test
+    void a_flood_of_one_person_is_cut_off_said_so_once_and_keeps_nobody_from_deciding() throws Exception {
+        try (var room = new Mailroom()) {
+            var plan = room.plan();
+            for (var i = 0; i < 1_000; i++) {
+                room.hears(room.said("carol", "status", Manner.ADDRESSED));
+            }
+            room.reply("bob", "approve " + plan);
+            room.awaits(RunState.DONE);
+            var word = room.await(FloodTest::isCutOff);
+            assertThat(word.text()).contains("more than 60 things at once").contains("Say it again more slowly");
+            assertThat(room.letters().stream().filter(FloodTest::isCutOff)).hasSize(1);
+            assertThat(room.left()).isEmpty();
+            assertThat(room.letters().stream().filter(letter -> letter.notice() instanceof Notice.Answered))
+                    .hasSize(HEARD);
+        }
+    }
+
+    private static boolean isCutOff(Outgoing letter) {
+        return letter.notice() instanceof Notice.Refused refused
+                && refused.text().contains("I did not hear this");
+    }
+}

@@ -1,0 +1,136 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.port.Inbox;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.Mailroom;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/// An order is for the run as it stood when it was said: whatever came between makes it void.
+final class LateOrdersTest {
+    @Test
+    void a_resume_whose_account_is_looked_up_while_stop_is_said_does_nothing() throws Exception {
+        try (var room = stopped()) {
+            var looked = new CountDownLatch(1);
+            var said = new CountDownLatch(1);
+            room.doubts = (who, _) -> {
+                if (who.equals("carol")) {
+                    looked.countDown();
+                    await(said);
+                }
+                return Optional.empty();
+            };
+            var resume = room.said("carol", "resume", Manner.ADDRESSED);
+            room.hears(resume);
+            await(looked);
+            assertThat(room.reply("carol", "stop").text()).contains("The run is stopped, which `stop` does not fit.");
+            said.countDown();
+            assertThat(room.await(letter -> letter.place().equals(resume.place()))
+                            .text())
+                    .contains("I did nothing.", "`stop` was said meanwhile.", "Say `resume` again");
+            room.reply("carol", "resume");
+            room.awaits(RunState.DONE);
+        }
+    }
+
+    @Test
+    void an_order_that_was_kept_and_not_begun_is_not_obeyed_by_the_next_start_but_a_stop_is() throws Exception {
+        try (var room = stopped()) {
+            var resume = room.said("carol", "resume", Manner.ADDRESSED);
+            room.dies();
+            room.journal.store().inbox().keep(resume, room.clock.now());
+            var stop = room.said("carol", "stop", Manner.ADDRESSED);
+            room.journal.store().inbox().keep(stop, room.clock.now());
+            room.returns();
+            assertThat(room.await(letter -> letter.place().equals(resume.place()))
+                            .text())
+                    .contains("I did nothing.", "`resume`", "Say it again if you still mean it.");
+            assertThat(room.await(letter -> letter.place().equals(stop.place())).text())
+                    .contains("The run is stopped, which `stop` does not fit.");
+            assertThat(room.record()).noneMatch(RunEvent.Resumed.class::isInstance);
+        }
+    }
+
+    @Test
+    void what_others_keep_waits_until_what_was_left_at_the_start_is_answered_in_its_order() throws Exception {
+        var looks = new AtomicInteger();
+        try (var room =
+                new Mailroom(store -> new Store(store.journal(), store.outbox(), new Watched(store.inbox(), looks)))) {
+            var plan = room.plan();
+            room.left();
+            var denial = room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED);
+            room.dies();
+            room.journal.store().inbox().keep(denial, room.clock.now());
+            room.doubts = (_, _) -> {
+                room.looksForWhatOthersKept();
+                return Optional.empty();
+            };
+            room.returns();
+            room.awaits(RunState.DENIED);
+            assertThat(looks).hasValue(0);
+            room.await(() -> {
+                room.looksForWhatOthersKept();
+                return looks.get() > 0;
+            });
+        }
+    }
+
+    /// Counts how often somebody looks for what others have kept.
+    private record Watched(Inbox inbox, AtomicInteger looks) implements Inbox {
+        @Override
+        public boolean keep(Incoming incoming, Instant at) {
+            return inbox.keep(incoming, at);
+        }
+
+        @Override
+        public boolean begin(Incoming incoming) {
+            return inbox.begin(incoming);
+        }
+
+        @Override
+        public void done(Incoming incoming) {
+            inbox.done(incoming);
+        }
+
+        @Override
+        public List<Incoming> kept() {
+            looks.incrementAndGet();
+            return inbox.kept();
+        }
+
+        @Override
+        public List<Left> left(Instant now) {
+            return inbox.left(now);
+        }
+    }
+
+    private static Mailroom stopped() throws InterruptedException {
+        var room = new Mailroom();
+        var plan = room.plan();
+        room.meddler.before("Fence", () -> {
+            room.hears(room.said("carol", "stop", Manner.ADDRESSED));
+            room.await(letter -> letter.notice().text().contains("asked to stop"));
+        });
+        room.reply("bob", "approve " + plan);
+        room.awaits(RunState.STOPPED);
+        return room;
+    }
+
+    private static void await(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

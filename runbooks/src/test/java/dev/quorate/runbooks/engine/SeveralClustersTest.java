@@ -1,0 +1,116 @@
+package dev.quorate.runbooks.engine;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People.Account;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.ScriptedChat;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.House;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Two clusters in one room: who says `stop` at night does not say of what.
+final class SeveralClustersTest {
+    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Account BOB = new Account("unix", "bob");
+
+    private final SettableClock clock = new SettableClock(House.START);
+    private final SimulatedCluster eu = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
+    private final SimulatedCluster us = new SimulatedCluster(new ClusterName("prod-us"), 3, clock);
+    private final ScriptedChat chat = new ScriptedChat("console");
+    private final Engine engine = new Engine(new Engine.Parts(
+            List.of(watched(eu), watched(us)),
+            Runbooks.all(),
+            new Policy(Map.of(Risk.CHANGING, RULE, Risk.DESTRUCTIVE, RULE, Risk.DISASTER, RULE)),
+            new Roster(Map.of(
+                    new Account("unix", "alice"),
+                    new Person("alice", Set.of("etcd-oncall")),
+                    BOB,
+                    new Person("bob", Set.of("etcd-oncall")))),
+            new MemoryJournal().store(),
+            clock));
+
+    private int heard;
+
+    private static final Rule RULE = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
+
+    private static Engine.Watched watched(SimulatedCluster cluster) {
+        return new Engine.Watched(cluster.inventory(List.of("console:ops")), cluster, cluster);
+    }
+
+    @BeforeEach
+    void listens() {
+        engine.connect(List.of(chat));
+    }
+
+    @AfterEach
+    void ends() {
+        engine.close();
+    }
+
+    private void says(Account who, String thread, String text) {
+        engine.hear(new Incoming(who, new Place("console:ops", thread), text));
+    }
+
+    /// Waits until this is told in that thread, after what was told there before.
+    private Notice hears(String thread, Predicate<Notice> fits) throws InterruptedException {
+        Supplier<Optional<Notice>> found = () -> chat.told().stream()
+                .skip(heard)
+                .filter(told -> told.place().thread().equals(thread))
+                .map(ScriptedChat.Told::notice)
+                .filter(fits)
+                .findFirst();
+        chat.await(_ -> found.get().isPresent(), SOON);
+        var notice = found.get().orElseThrow();
+        heard = chat.told().size();
+        return notice;
+    }
+
+    /// Its run needs a person at once: etcd exits at each start.
+    private void standsStill(SimulatedCluster cluster, String thread) throws InterruptedException {
+        var name = cluster.inventory(List.of()).name();
+        cluster.wipe(2);
+        cluster.breakEtcd(2);
+        says(new Account("unix", "alice"), thread, "replace member 10.0.1.2 on " + name);
+        var card = (Notice.CardShown) hears(thread, Notice.CardShown.class::isInstance);
+        says(BOB, thread, "approve " + card.card().request().plan().digest().brief());
+        hears(thread, notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.NEEDS_PERSON);
+    }
+
+    @Test
+    void a_stop_is_for_the_only_run_of_the_room() throws InterruptedException {
+        standsStill(eu, "a");
+        says(BOB, "c", "stop");
+        hears("c", notice -> notice.text().contains("The run is needs-person, which `stop` does not fit."));
+    }
+
+    /// It may have been meant for a run that has just ended.
+    @Test
+    void any_other_order_says_of_what() throws InterruptedException {
+        standsStill(eu, "a");
+        says(BOB, "c", "retry");
+        hears("c", notice -> notice.text().contains("This room has several clusters."));
+        says(BOB, "c", "retry on Prod-EU!");
+        hears("a", notice -> notice.text().contains("running: bob retries"));
+    }
+}

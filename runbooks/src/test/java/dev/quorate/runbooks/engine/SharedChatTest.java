@@ -1,0 +1,192 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.StandbyEngine;
+import dev.quorate.core.mail.Relay;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.ScriptedChat;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.House;
+import dev.quorate.runbooks.stage.Meddler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Two bots on one store with a console each: the one leads, the other stands by and is talked to.
+final class SharedChatTest {
+    private static final Duration SOON = Duration.ofSeconds(20);
+
+    private final SettableClock clock = new SettableClock(House.START);
+    private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
+    private final Meddler meddler = new Meddler(cluster);
+    private final Store store = new MemoryJournal().store();
+    private final Roster people = new Roster(Map.of(
+            new Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
+            new Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall"))));
+    private final ScriptedChat here = new ScriptedChat("console");
+    private final ScriptedChat there = new ScriptedChat("console");
+    private final Relay relay = new Relay(store.outbox(), "console", (place, notice, _) -> there.tell(place, notice));
+    private Optional<String> leader = Optional.of("ada");
+    private final StandbyEngine standby =
+            new StandbyEngine(there, new Grammar(Runbooks.all()), store.inbox(), () -> leader, people, clock);
+    private Engine leading;
+
+    @BeforeEach
+    void begin() {
+        cluster.wipe(2);
+        leading = opened();
+    }
+
+    private Engine opened() {
+        var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
+        var made = new Engine(new Engine.Parts(
+                List.of(new Engine.Watched(cluster.inventory(List.of("console:ops")), meddler, meddler)),
+                Runbooks.all(),
+                new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
+                people,
+                store,
+                clock));
+        made.connect(List.of(new ChatPort.Shared(here)));
+        made.recover();
+        return made;
+    }
+
+    @AfterEach
+    void close() {
+        leading.close();
+    }
+
+    @Test
+    void a_run_that_is_asked_for_and_approved_where_nobody_leads_is_told_the_same_at_both() throws Exception {
+        says("alice", "replace member 10.0.1.2 because its disk died", "t1");
+        leading.hearWhatOthersKept();
+        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, SOON);
+        says("bob", "approve " + card.card().request().plan().digest().brief(), "t2");
+        leading.hearWhatOthersKept();
+        here.await(notice -> notice instanceof Notice.CardShown(var shown) && shown.state() == RunState.DONE, SOON);
+        leading.park(SOON);
+        relay.bring();
+        assertThat(there.told()).containsExactlyInAnyOrderElementsOf(here.told());
+        assertThat(there.told())
+                .filteredOn(told -> told.notice() instanceof Notice.CardShown)
+                .isEqualTo(here.told().stream()
+                        .filter(told -> told.notice() instanceof Notice.CardShown)
+                        .toList());
+        assertThat(store.inbox().left(clock.now())).isEmpty();
+    }
+
+    /// Who votes is the person, at whichever bot it was typed.
+    @Test
+    void whoever_asked_here_does_not_approve_there() throws Exception {
+        leading.hear(new Incoming(
+                new Account("unix", "alice"),
+                new Place("console:ops", "t1"),
+                "replace member 10.0.1.2 because its disk died"));
+        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, SOON);
+        says("alice", "approve " + card.card().request().plan().digest().brief(), "t2");
+        leading.hearWhatOthersKept();
+        here.await(Notice.Refused.class::isInstance, SOON);
+        relay.bring();
+        assertThat(there.told())
+                .filteredOn(told -> told.notice() instanceof Notice.VoteCast)
+                .singleElement()
+                .satisfies(told -> assertThat(told.notice().text())
+                        .startsWith(
+                                "The vote does not count. alice asked for this plan; whoever asks never approves."));
+    }
+
+    @Test
+    void what_was_typed_and_not_taken_up_before_the_leader_died_is_not_done_by_the_next_one() throws Exception {
+        leading.close();
+        says("alice", "replace member 10.0.1.2 because its disk died", "t1");
+        leading = opened();
+        leading.hearWhatOthersKept();
+        relay.bring();
+        assertThat(there.told()).singleElement().satisfies(told -> {
+            assertThat(told.place().thread()).isEqualTo("t1");
+            assertThat(told.notice().text())
+                    .startsWith("I did nothing. The bot that led when you said `replace member 10.0.1.2 because its"
+                            + " disk died` went away before it took it up.");
+        });
+        assertThat(store.inbox().left(clock.now())).isEmpty();
+        assertThat(store.journal().runs()).isEmpty();
+    }
+
+    @Test
+    void a_stop_that_the_dead_leader_had_not_taken_up_holds_before_the_next_one_goes_on() throws Exception {
+        diesInMidRun();
+        says("alice", "stop", "t3");
+        stopsBeforeTheNextStep();
+    }
+
+    @Test
+    void a_stop_that_was_typed_while_nobody_led_holds_before_the_next_one_goes_on() throws Exception {
+        diesInMidRun();
+        leader = Optional.empty();
+        says("alice", "stop", "t3");
+        stopsBeforeTheNextStep();
+    }
+
+    private void diesInMidRun() throws InterruptedException {
+        meddler.before("Fence", leading::close);
+        says("alice", "replace member 10.0.1.2 because its disk died", "t1");
+        leading.hearWhatOthersKept();
+        var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, SOON);
+        says("bob", "approve " + card.card().request().plan().digest().brief(), "t2");
+        leading.hearWhatOthersKept();
+        here.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.PAUSED, SOON);
+    }
+
+    private void stopsBeforeTheNextStep() throws InterruptedException {
+        leading = opened();
+        here.await(
+                notice -> notice instanceof Notice.RunChanged run
+                        && Set.of(RunState.STOPPED, RunState.DONE).contains(run.state()),
+                SOON);
+        assertThat(cluster.acts()).hasSize(1);
+    }
+
+    /// A script that waits for it must not take it for an answer.
+    @Test
+    void what_was_begun_when_the_leader_died_is_said_to_be_broken() {
+        leading.close();
+        says("alice", "status", "t1");
+        store.inbox().begin(store.inbox().kept().getFirst());
+        leading = opened();
+        relay.bring();
+        assertThat(there.told())
+                .singleElement()
+                .satisfies(told -> assertThat(told.notice())
+                        .isEqualTo(new Notice.Broken(
+                                "",
+                                "I was interrupted while I answered `status`; look at `status`, then say it again if"
+                                        + " it is not there.")));
+    }
+
+    private void says(String who, String text, String thread) {
+        standby.hear(new Incoming(new Account("unix", who), new Place("console:ops", thread), text));
+    }
+}

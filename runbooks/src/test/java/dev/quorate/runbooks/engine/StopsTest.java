@@ -1,0 +1,109 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.Mailroom;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+/// Whoever says `stop` is not to see another step begin, whatever the bot was doing at that moment.
+final class StopsTest {
+    /// A learner may take an hour to catch up.
+    @Test
+    void a_stop_ends_a_wait_in_which_nothing_is_half_done() throws Exception {
+        try (var room = new Mailroom()) {
+            room.meddler.before("Start", () -> {
+                room.meddler.learnersLag = 5_000;
+                room.meddler.afterLooks(100, () -> stops(room));
+            });
+            room.reply("bob", "approve " + room.plan());
+            assertThat(room.awaits(RunState.STOPPED).text())
+                    .contains("Steps 1 to 8 of 15 are done", "Next would be step 9: Wait until the learner");
+            room.meddler.learnersLag = 0;
+            room.reply("carol", "resume");
+            room.awaits(RunState.DONE);
+        }
+    }
+
+    @Test
+    void a_stop_holds_though_the_bot_goes_down_before_it_is_obeyed() throws Exception {
+        try (var room = new Mailroom()) {
+            var plan = room.plan();
+            room.meddler.before("Fence", () -> {
+                stops(room);
+                room.dies();
+            });
+            room.reply("bob", "approve " + plan);
+            room.awaits(RunState.PAUSED);
+            room.returns();
+            room.awaits(RunState.STOPPED);
+            assertThat(room.cluster.acts()).hasSize(1);
+        }
+    }
+
+    /// What was said before it may take long to answer.
+    @Test
+    void a_stop_that_was_said_while_no_bot_was_there_is_heard_before_anything_walks() throws Exception {
+        try (var room = new Mailroom()) {
+            var plan = parked(room);
+            var inbox = room.journal.store().inbox();
+            inbox.keep(room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED), room.clock.now());
+            inbox.keep(room.said("bob", "stop", Manner.ADDRESSED), room.clock.now());
+            var slow = new CountDownLatch(1);
+            room.doubts = (who, _) -> {
+                if (who.equals("carol")) {
+                    await(slow);
+                }
+                return Optional.empty();
+            };
+            room.returns();
+            room.awaits(RunState.STOPPED);
+            slow.countDown();
+            assertThat(room.cluster.acts()).hasSize(1);
+        }
+    }
+
+    /// The store answered too late, or the bot was killed between the two writes.
+    @Test
+    void a_stop_that_was_begun_and_not_put_on_record_is_heard_again() throws Exception {
+        try (var room = new Mailroom()) {
+            parked(room);
+            var inbox = room.journal.store().inbox();
+            var stop = room.said("bob", "stop", Manner.ADDRESSED);
+            inbox.keep(stop, room.clock.now());
+            inbox.begin(stop);
+            room.returns();
+            room.await(letter -> letter.notice() instanceof Notice.RunChanged run
+                    && Set.of(RunState.STOPPED, RunState.DONE).contains(run.state()));
+            assertThat(room.cluster.acts()).hasSize(1);
+            assertThat(room.left()).isEmpty();
+        }
+    }
+
+    /// The bot went down in good order while the member was being fenced; the plan of its run.
+    private static String parked(Mailroom room) throws InterruptedException {
+        var plan = room.plan();
+        room.meddler.before("Fence", room::dies);
+        room.reply("bob", "approve " + plan);
+        room.awaits(RunState.PAUSED);
+        return plan;
+    }
+
+    private static void stops(Mailroom room) throws InterruptedException {
+        room.hears(room.said("carol", "stop", Manner.ADDRESSED));
+        room.await(letter -> letter.notice().text().contains("asked to stop"));
+    }
+
+    private static void await(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

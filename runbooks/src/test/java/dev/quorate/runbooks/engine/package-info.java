@@ -1,0 +1,5 @@
+/// Specs of the engine with a chat that can be away: letters, deliveries, manners, and who may still decide.
+@NullMarked
+package dev.quorate.runbooks.engine;
+
+import org.jspecify.annotations.NullMarked;
