@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /// What a bot hears while it stands by. What a chat sends to any bot (Slack over HTTP), and what is typed at this bot's
 /// console, is kept for the bot that leads.
 final class StandIn implements AutoCloseable {
-    private final StandbyHandler ears;
+    private final StandbyHandler handler;
     private final List<ConsoleStandIn> consoles;
     private final List<Connection> services;
 
@@ -24,7 +24,7 @@ final class StandIn implements AutoCloseable {
     /// - `store`: the shared one, as a bot has it that stands by
     /// - `leader`: who leads; empty if nobody does
     StandIn(Configuration configuration, Store store, Supplier<Optional<String>> leader, Clock clock) {
-        ears = new StandbyHandler(store.inbox(), configuration.people(), clock);
+        handler = new StandbyHandler(store.inbox(), configuration.people(), clock);
         consoles = configuration.chats().console().stream()
                 .map(console -> new ConsoleStandIn(configuration, console, store, leader, clock))
                 .toList();
@@ -41,7 +41,7 @@ final class StandIn implements AutoCloseable {
             for (var console : consoles) {
                 console.listen();
             }
-            services.forEach(service -> service.open(ears));
+            services.forEach(service -> service.open(handler));
         } catch (CannotListen | RuntimeException e) {
             close();
             throw e;

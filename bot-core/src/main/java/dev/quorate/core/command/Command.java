@@ -10,9 +10,9 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
 
     record Asks(Runbook runbook) implements Meaning {}
 
-    record Questions(Heard.Kind kind) implements Meaning {}
+    record Questions(ParsedCommand.Kind kind) implements Meaning {}
 
-    record Orders(Heard.Order order) implements Meaning {}
+    record Orders(ParsedCommand.Order order) implements Meaning {}
 
     record Approves() implements Meaning {}
 

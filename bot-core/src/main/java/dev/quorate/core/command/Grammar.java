@@ -39,44 +39,53 @@ public final class Grammar {
                         "whether a plan still fits what is there; changes nothing",
                         new Command.Rechecks()),
                 Command.of(
-                        "stop PLAN:PLAN?", "stop the run before its next step", new Command.Orders(Heard.Order.STOP)),
-                Command.of("resume PLAN:PLAN?", "go on after a stop", new Command.Orders(Heard.Order.RESUME)),
-                Command.of("retry PLAN:PLAN?", "try the failed step again", new Command.Orders(Heard.Order.RETRY)),
+                        "stop PLAN:PLAN?",
+                        "stop the run before its next step",
+                        new Command.Orders(ParsedCommand.Order.STOP)),
+                Command.of("resume PLAN:PLAN?", "go on after a stop", new Command.Orders(ParsedCommand.Order.RESUME)),
+                Command.of(
+                        "retry PLAN:PLAN?", "try the failed step again", new Command.Orders(ParsedCommand.Order.RETRY)),
                 Command.of(
                         "abort PLAN:PLAN?",
                         "give up and take back what can be taken back",
-                        new Command.Orders(Heard.Order.ABORT)),
-                Command.of("health", "who is healthy, who is not and why", new Command.Questions(Heard.Kind.HEALTH)),
+                        new Command.Orders(ParsedCommand.Order.ABORT)),
+                Command.of(
+                        "health",
+                        "who is healthy, who is not and why",
+                        new Command.Questions(ParsedCommand.Kind.HEALTH)),
                 Command.of(
                         "members",
                         "the member list with ids, roles and addresses",
-                        new Command.Questions(Heard.Kind.MEMBERS)),
+                        new Command.Questions(ParsedCommand.Kind.MEMBERS)),
                 Command.of(
                         "status RUN:RUN?",
                         "open plans and runs, or one of them",
-                        new Command.Questions(Heard.Kind.STATUS)),
+                        new Command.Questions(ParsedCommand.Kind.STATUS)),
                 Command.of(
                         "brief RUN:RUN?",
                         "what was seen and done, what is pending, and what to say next",
-                        new Command.Questions(Heard.Kind.BRIEF)),
+                        new Command.Questions(ParsedCommand.Kind.BRIEF)),
                 Command.of(
                         "check upgrade VERSION:VERSION",
                         "whether an upgrade of etcd will work, or what to do first",
-                        new Command.Questions(Heard.Kind.UPGRADE)),
-                Command.of("clusters", "the clusters of this room", new Command.Questions(Heard.Kind.CLUSTERS)),
-                Command.of("whoami", "the person you are known as here", new Command.Questions(Heard.Kind.WHOAMI)),
+                        new Command.Questions(ParsedCommand.Kind.UPGRADE)),
+                Command.of("clusters", "the clusters of this room", new Command.Questions(ParsedCommand.Kind.CLUSTERS)),
                 Command.of(
-                        "help COMMAND:COMMAND?", "this list, or one command", new Command.Questions(Heard.Kind.HELP))));
+                        "whoami", "the person you are known as here", new Command.Questions(ParsedCommand.Kind.WHOAMI)),
+                Command.of(
+                        "help COMMAND:COMMAND?",
+                        "this list, or one command",
+                        new Command.Questions(ParsedCommand.Kind.HELP))));
     }
 
     /// What a line means. Never throws, whatever the line.
-    public Heard parse(String line) {
+    public ParsedCommand parse(String line) {
         var words = Words.of(line);
         if (words.words().isEmpty()) {
             return strange(no("You said nothing that I know.", "Say `help` for what I understand."));
         }
         if (!words.fitsCharset()) {
-            return new Heard.NotUnderstood(
+            return new ParsedCommand.NotUnderstood(
                     new Refusal(
                             "I did nothing.",
                             "Only letters, digits and . _ : - can stand in a command, and no word may start with"
@@ -101,8 +110,8 @@ public final class Grammar {
                                 meant.equals(Optional.of(command.phrase().usage())));
     }
 
-    private static Heard strange(Heard.NotUnderstood near) {
-        return new Heard.NotUnderstood(near.refusal(), false);
+    private static ParsedCommand strange(ParsedCommand.NotUnderstood near) {
+        return new ParsedCommand.NotUnderstood(near.refusal(), false);
     }
 
     /// One line a command, or the lines of one.
@@ -148,29 +157,33 @@ public final class Grammar {
         return (words.text() + " ").startsWith(head + " ");
     }
 
-    private Heard filled(Command command, Words words) {
+    private ParsedCommand filled(Command command, Words words) {
         var rest = words.without(command.head().split(" ", -1).length);
         return switch (command.meaning()) {
-            case Command.Questions(var kind) when kind == Heard.Kind.UPGRADE -> upgrade(command, rest);
+            case Command.Questions(var kind) when kind == ParsedCommand.Kind.UPGRADE -> upgrade(command, rest);
             case Command.Questions(var kind)
-            when rest.words().size() > 1 && kind != Heard.Kind.HELP -> tooMany(command);
+            when rest.words().size() > 1 && kind != ParsedCommand.Kind.HELP -> tooMany(command);
             case Command.Questions(var kind) when !rest.words().isEmpty() && takesNothing(command) -> tooMany(command);
-            case Command.Questions(var kind) -> new Heard.Question(kind, cluster(rest), String.join(" ", rest.words()));
+            case Command.Questions(var kind) ->
+                new ParsedCommand.Question(kind, cluster(rest), String.join(" ", rest.words()));
             case Command.Orders(var order) ->
                 rest.words().isEmpty()
-                        ? new Heard.Control(order, Optional.empty(), cluster(rest))
-                        : onPlan(command, rest, plan -> new Heard.Control(order, Optional.of(plan), cluster(rest)));
-            case Command.Rechecks _ -> onPlan(command, rest, Heard.Recheck::new);
+                        ? new ParsedCommand.Control(order, Optional.empty(), cluster(rest))
+                        : onPlan(
+                                command,
+                                rest,
+                                plan -> new ParsedCommand.Control(order, Optional.of(plan), cluster(rest)));
+            case Command.Rechecks _ -> onPlan(command, rest, ParsedCommand.Recheck::new);
             case Command.Previews _ -> preview(rest);
             case Command.Approves _ ->
-                onPlan(command, rest, plan -> new Heard.Approve(plan, rest.reason(), cluster(rest)));
-            case Command.Withdraws _ -> onPlan(command, rest, Heard.Withdraw::new);
+                onPlan(command, rest, plan -> new ParsedCommand.Approve(plan, rest.reason(), cluster(rest)));
+            case Command.Withdraws _ -> onPlan(command, rest, ParsedCommand.Withdraw::new);
             case Command.Denies _ ->
                 onPlan(
                         command,
                         rest,
                         plan -> rest.reason()
-                                .<Heard>map(reason -> new Heard.Deny(plan, reason))
+                                .<ParsedCommand>map(reason -> new ParsedCommand.Deny(plan, reason))
                                 .orElseGet(
                                         () -> no("A denial needs a reason.", "Say `deny " + plan + " because ...`.")));
             case Command.Asks(var runbook) -> wanted(command, runbook, rest);
@@ -178,13 +191,13 @@ public final class Grammar {
     }
 
     /// `check upgrade to etcd 3.6` is what people say as well.
-    private Heard upgrade(Command command, Words rest) {
+    private ParsedCommand upgrade(Command command, Words rest) {
         var said = rest.words().stream()
                 .filter(word -> !word.equalsIgnoreCase("to") && !word.equalsIgnoreCase("etcd"))
                 .toList();
         return switch (said.size()) {
             case 0 -> missing(command);
-            case 1 -> new Heard.Question(Heard.Kind.UPGRADE, cluster(rest), said.getFirst());
+            case 1 -> new ParsedCommand.Question(ParsedCommand.Kind.UPGRADE, cluster(rest), said.getFirst());
             default -> tooMany(command);
         };
     }
@@ -193,7 +206,7 @@ public final class Grammar {
         return command.phrase().parts().stream().noneMatch(Phrase.Slot.class::isInstance);
     }
 
-    private Heard preview(Words rest) {
+    private ParsedCommand preview(Words rest) {
         if (rest.words().isEmpty()) {
             return no(
                     "There is nothing to preview.",
@@ -207,13 +220,13 @@ public final class Grammar {
             return no("Only commands that ask for a plan can be previewed.", suggestion(rest.text()));
         }
         return switch (filled(inner.get(), rest)) {
-            case Heard.Wanted wanted ->
-                new Heard.Wanted(wanted.runbook(), wanted.cluster(), wanted.slots(), wanted.reason(), true);
-            case Heard other -> other;
+            case ParsedCommand.Wanted wanted ->
+                new ParsedCommand.Wanted(wanted.runbook(), wanted.cluster(), wanted.slots(), wanted.reason(), true);
+            case ParsedCommand other -> other;
         };
     }
 
-    private Heard wanted(Command command, Runbook runbook, Words rest) {
+    private ParsedCommand wanted(Command command, Runbook runbook, Words rest) {
         var left = new ArrayList<>(rest.words());
         Map<String, Ask.Argument> slots = new HashMap<>();
         var parts = command.phrase().parts();
@@ -242,7 +255,7 @@ public final class Grammar {
             }
         }
         return left.isEmpty()
-                ? new Heard.Wanted(runbook.name(), cluster(rest), slots, rest.reason(), false)
+                ? new ParsedCommand.Wanted(runbook.name(), cluster(rest), slots, rest.reason(), false)
                 : tooMany(command);
     }
 
@@ -258,7 +271,7 @@ public final class Grammar {
         return new Ask.ForMembers(words.stream().map(Target::new).toList());
     }
 
-    private Heard onPlan(Command command, Words rest, Function<String, Heard> made) {
+    private ParsedCommand onPlan(Command command, Words rest, Function<String, ParsedCommand> made) {
         if (rest.words().isEmpty()) {
             return missing(command);
         }
@@ -278,19 +291,19 @@ public final class Grammar {
         return words.cluster().map(ClusterName::new);
     }
 
-    private Heard missing(Command command) {
+    private ParsedCommand missing(Command command) {
         return no(
                 "`" + command.head() + "` is not complete.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 
-    private Heard tooMany(Command command) {
+    private ParsedCommand tooMany(Command command) {
         return no(
                 "There is more after `" + command.head() + "` than belongs there.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 
-    private Heard.NotUnderstood nearMiss(Words words) {
+    private ParsedCommand.NotUnderstood nearMiss(Words words) {
         return no("I do not know `" + words.text() + "`.", suggestion(words.text()));
     }
 
@@ -302,7 +315,7 @@ public final class Grammar {
         return closest(text).map(usage -> "Did you mean `" + usage + "`?").orElse("Say `help` for what I understand.");
     }
 
-    private static Heard.NotUnderstood no(String why, String instead) {
-        return new Heard.NotUnderstood(new Refusal("I did nothing.", why, instead), true);
+    private static ParsedCommand.NotUnderstood no(String why, String instead) {
+        return new ParsedCommand.NotUnderstood(new Refusal("I did nothing.", why, instead), true);
     }
 }

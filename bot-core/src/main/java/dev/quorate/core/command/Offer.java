@@ -107,7 +107,7 @@ public final class Offer {
         };
     }
 
-    private static boolean isAboutClusters(Heard.Kind kind) {
+    private static boolean isAboutClusters(ParsedCommand.Kind kind) {
         return switch (kind) {
             case HEALTH, MEMBERS, STATUS, BRIEF, UPGRADE -> true;
             case HELP, WHOAMI, CLUSTERS -> false;

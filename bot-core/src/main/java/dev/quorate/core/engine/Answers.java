@@ -3,7 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Heard;
+import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.BriefText;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.Notice;
@@ -46,7 +46,7 @@ final class Answers {
         this.healthLooks = new HealthLooks(new FurthestSeen(sightings, ledger), clock);
     }
 
-    void answer(Incoming incoming, Heard.Question question) throws InterruptedException {
+    void answer(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
         switch (question.kind()) {
             case HELP -> whisper(incoming, grammar.help(question.word()));
             case WHOAMI -> whisper(incoming, whoami(incoming.account()));
@@ -66,7 +66,7 @@ final class Answers {
     }
 
     /// About the cluster that was named, or all that are bound to this room.
-    private void open(Incoming incoming, Heard.Question question) throws InterruptedException {
+    private void open(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
         if (question.cluster().isPresent()
                 && rooms.find(incoming, question.cluster()) instanceof Rooms.No(var refusal)) {
             notifier.tell(incoming.place(), new Notice.Refused(refusal));
@@ -75,14 +75,16 @@ final class Answers {
         var here = rooms.in(incoming, question.cluster());
         say(
                 incoming,
-                question.kind() == Heard.Kind.STATUS ? status(here, question.word()) : brief(here, question.word()));
+                question.kind() == ParsedCommand.Kind.STATUS
+                        ? status(here, question.word())
+                        : brief(here, question.word()));
     }
 
-    private void look(Incoming incoming, Heard.Question question) throws InterruptedException {
+    private void look(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
         switch (rooms.find(incoming, question.cluster())) {
             case Rooms.No(var refusal) -> notifier.tell(incoming.place(), new Notice.Refused(refusal));
             case Rooms.One(var queue) -> {
-                var seen = question.kind() == Heard.Kind.HEALTH
+                var seen = question.kind() == ParsedCommand.Kind.HEALTH
                         ? healthLooks.at(queue.cluster())
                         : new Observer(queue.cluster(), clock).look(List.of());
                 notifier.tell(incoming.place(), notice(question.kind(), seen));
@@ -90,7 +92,7 @@ final class Answers {
         }
     }
 
-    private void upgrade(Incoming incoming, Heard.Question question) throws InterruptedException {
+    private void upgrade(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
         var to = Release.of(question.word());
         if (to.isEmpty()) {
             notifier.tell(incoming.place(), new Notice.Refused(noVersion(question.word()), Notice.Audience.ASKER));
@@ -113,8 +115,8 @@ final class Answers {
                 "Say `check upgrade 3.6`, for example.");
     }
 
-    private static Notice notice(Heard.Kind kind, ClusterState seen) {
-        return kind == Heard.Kind.HEALTH
+    private static Notice notice(ParsedCommand.Kind kind, ClusterState seen) {
+        return kind == ParsedCommand.Kind.HEALTH
                 ? new Notice.HealthSeen("", HealthText.isHealthy(seen), HealthText.of(seen))
                 : new Notice.Answered(HealthText.members(seen));
     }

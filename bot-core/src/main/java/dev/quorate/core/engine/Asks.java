@@ -3,7 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.command.Heard;
+import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Ask;
@@ -39,7 +39,7 @@ final class Asks {
         this.endpointChooser = endpointChooser;
     }
 
-    void ask(Incoming incoming, Heard.Wanted wanted) throws InterruptedException {
+    void ask(Incoming incoming, ParsedCommand.Wanted wanted) throws InterruptedException {
         var person = parts.people().whois(incoming.account());
         if (person.isEmpty() && !wanted.preview()) {
             notifier.tell(incoming.place(), UnknownAccounts.told(incoming.account()));
@@ -51,7 +51,7 @@ final class Asks {
         }
     }
 
-    private void ask(Incoming incoming, Heard.Wanted wanted, Optional<Person> person, RunQueue queue)
+    private void ask(Incoming incoming, ParsedCommand.Wanted wanted, Optional<Person> person, RunQueue queue)
             throws InterruptedException {
         var taken = wanted.preview() ? Optional.<Refusal>empty() : queue.closed();
         if (taken.isPresent()) {
@@ -65,7 +65,7 @@ final class Asks {
         }
     }
 
-    private Planned plan(Heard.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
+    private Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
         var runbook = parts.runbooks().stream()
                 .filter(known -> known.name().equals(wanted.runbook()))
                 .findFirst()

@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Heard;
+import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.PlainText;
 import dev.quorate.core.port.Incoming;
 
@@ -15,8 +15,8 @@ enum Counts {
     AT_ONCE_ONLY;
 
     static Counts of(Grammar grammar, Incoming incoming) {
-        return grammar.parse(PlainText.line(incoming.text())) instanceof Heard.Control control
-                ? control.order() == Heard.Order.STOP ? ALWAYS : AT_ONCE_ONLY
+        return grammar.parse(PlainText.line(incoming.text())) instanceof ParsedCommand.Control control
+                ? control.order() == ParsedCommand.Order.STOP ? ALWAYS : AT_ONCE_ONLY
                 : ONCE;
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.command.Grammar;
-import dev.quorate.core.command.Heard;
+import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.PlainText;
 import dev.quorate.core.plan.Refusal;
@@ -53,19 +53,19 @@ final class Dispatch {
 
     /// Whether it is a `stop` to a run that goes on, and that nobody has stopped yet.
     boolean stopsRun(Incoming incoming) {
-        return heard(incoming) instanceof Heard.Control control
-                && control.order() == Heard.Order.STOP
+        return heard(incoming) instanceof ParsedCommand.Control control
+                && control.order() == ParsedCommand.Order.STOP
                 && orders.goesOn(incoming, control);
     }
 
     /// The same, and nothing on record tells that it was heard before it was interrupted, or that another word counts.
     boolean missesStop(Incoming incoming) {
         return stopsRun(incoming)
-                && heard(incoming) instanceof Heard.Control control
+                && heard(incoming) instanceof ParsedCommand.Control control
                 && !orders.hasMovedOn(incoming, control);
     }
 
-    private Heard heard(Incoming incoming) {
+    private ParsedCommand heard(Incoming incoming) {
         return grammar.parse(PlainText.line(incoming.text()));
     }
 
@@ -96,16 +96,19 @@ final class Dispatch {
     }
 
     /// Votes and orders are looked up for themselves, and `stop` never: it has to be quick.
-    private Optional<Notice> doubt(Incoming incoming, Heard heard) {
+    private Optional<Notice> doubt(Incoming incoming, ParsedCommand heard) {
         return switch (heard) {
-            case Heard.Question _, Heard.Recheck _ -> refused(notifier.doubt(incoming.place()));
-            case Heard.Wanted wanted ->
+            case ParsedCommand.Question _, ParsedCommand.Recheck _ -> refused(notifier.doubt(incoming.place()));
+            case ParsedCommand.Wanted wanted ->
                 refused(notifier.doubt(incoming.place())
                         .or(() -> wanted.preview()
                                 ? Optional.empty()
                                 : approverCheck.doubtAsker(incoming.account(), incoming.place())));
-            case Heard.NotUnderstood _, Heard.Approve _, Heard.Deny _, Heard.Withdraw _, Heard.Control _ ->
-                Optional.empty();
+            case ParsedCommand.NotUnderstood _,
+                    ParsedCommand.Approve _,
+                    ParsedCommand.Deny _,
+                    ParsedCommand.Withdraw _,
+                    ParsedCommand.Control _ -> Optional.empty();
         };
     }
 
@@ -113,16 +116,16 @@ final class Dispatch {
         return doubt.map(no -> new Notice.Refused(no, Notice.Audience.ASKER));
     }
 
-    private void dispatch(Incoming incoming, Heard heard) throws InterruptedException {
+    private void dispatch(Incoming incoming, ParsedCommand heard) throws InterruptedException {
         switch (heard) {
-            case Heard.NotUnderstood(var refusal, _) -> refuse(incoming, refusal);
-            case Heard.Question question -> answers.answer(incoming, question);
-            case Heard.Wanted wanted -> asks.ask(incoming, wanted);
-            case Heard.Recheck(var plan) -> rechecks.recheck(incoming, plan);
-            case Heard.Approve approve -> votes.approve(incoming, approve);
-            case Heard.Deny deny -> votes.deny(incoming, deny);
-            case Heard.Withdraw withdraw -> votes.withdraw(incoming, withdraw);
-            case Heard.Control control -> orders.order(incoming, control);
+            case ParsedCommand.NotUnderstood(var refusal, _) -> refuse(incoming, refusal);
+            case ParsedCommand.Question question -> answers.answer(incoming, question);
+            case ParsedCommand.Wanted wanted -> asks.ask(incoming, wanted);
+            case ParsedCommand.Recheck(var plan) -> rechecks.recheck(incoming, plan);
+            case ParsedCommand.Approve approve -> votes.approve(incoming, approve);
+            case ParsedCommand.Deny deny -> votes.deny(incoming, deny);
+            case ParsedCommand.Withdraw withdraw -> votes.withdraw(incoming, withdraw);
+            case ParsedCommand.Control control -> orders.order(incoming, control);
         }
     }
 

@@ -13,12 +13,12 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.port.Witness;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /// The engine that all chats talk to: what somebody says goes in, notices come out. Each thing said is
 /// answered on a thread of its own, so that a question is answered while a run is under way.
-public final class Engine implements Ears, AutoCloseable {
+public final class Engine implements MessageHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
     private static final Duration CUT_SHORT_WITHIN = Duration.ofSeconds(2);
 

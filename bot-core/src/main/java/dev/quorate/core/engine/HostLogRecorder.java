@@ -36,7 +36,7 @@ final class HostLogRecorder implements AutoCloseable {
     }
 
     void flush(Mark mark) {
-        listening.ifPresent(ears -> record(mark, ears.take()));
+        listening.ifPresent(handler -> record(mark, handler.take()));
     }
 
     private void record(Mark mark, HostLogBatches.Taken taken) {

@@ -1,6 +1,6 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.command.Heard;
+import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
@@ -21,14 +21,14 @@ final class MessageFilter {
 
     /// Whether this was said to others. What begins as a command does is taken for one, and gets its refusal:
     /// silence upon a mistyped `stop` would be taken for consent.
-    boolean isTalk(Incoming incoming, Heard heard) {
+    boolean isTalk(Incoming incoming, ParsedCommand heard) {
         return incoming.manner() == Incoming.Manner.OVERHEARD
-                && heard instanceof Heard.NotUnderstood(_, var command)
+                && heard instanceof ParsedCommand.NotUnderstood(_, var command)
                 && !command;
     }
 
     /// Why this is not answered here.
-    Optional<Notice> objection(Incoming incoming, Heard heard) {
+    Optional<Notice> objection(Incoming incoming, ParsedCommand heard) {
         if (incoming.manner() != Incoming.Manner.PRIVATE || isForEverybody(heard)) {
             return Optional.empty();
         }
@@ -38,16 +38,20 @@ final class MessageFilter {
         return isQuestion(heard) ? Optional.empty() : Optional.of(elsewhere(incoming));
     }
 
-    private static boolean isForEverybody(Heard heard) {
-        return heard instanceof Heard.Question question
-                && (question.kind() == Heard.Kind.HELP || question.kind() == Heard.Kind.WHOAMI);
+    private static boolean isForEverybody(ParsedCommand heard) {
+        return heard instanceof ParsedCommand.Question question
+                && (question.kind() == ParsedCommand.Kind.HELP || question.kind() == ParsedCommand.Kind.WHOAMI);
     }
 
-    private static boolean isQuestion(Heard heard) {
+    private static boolean isQuestion(ParsedCommand heard) {
         return switch (heard) {
-            case Heard.Question _, Heard.NotUnderstood _ -> true;
-            case Heard.Wanted wanted -> wanted.preview();
-            case Heard.Recheck _, Heard.Approve _, Heard.Deny _, Heard.Withdraw _, Heard.Control _ -> false;
+            case ParsedCommand.Question _, ParsedCommand.NotUnderstood _ -> true;
+            case ParsedCommand.Wanted wanted -> wanted.preview();
+            case ParsedCommand.Recheck _,
+                    ParsedCommand.Approve _,
+                    ParsedCommand.Deny _,
+                    ParsedCommand.Withdraw _,
+                    ParsedCommand.Control _ -> false;
         };
     }
 

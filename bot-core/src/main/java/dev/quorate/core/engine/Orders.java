@@ -3,7 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.approval.Eligibility;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Ruling;
-import dev.quorate.core.command.Heard;
+import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
@@ -53,14 +53,14 @@ final class Orders {
         this.clock = clock;
     }
 
-    void order(Incoming incoming, Heard.Control control) throws InterruptedException {
+    void order(Incoming incoming, ParsedCommand.Control control) throws InterruptedException {
         var number = heard.incrementAndGet();
         order(incoming, control, number, doubt(incoming, control));
     }
 
     /// Looked up outside of the lock. Nobody is looked up for a stop: that must be quick, and does no harm.
-    private Optional<Refusal> doubt(Incoming incoming, Heard.Control control) {
-        return control.order() == Heard.Order.STOP
+    private Optional<Refusal> doubt(Incoming incoming, ParsedCommand.Control control) {
+        return control.order() == ParsedCommand.Order.STOP
                 ? Optional.empty()
                 : people.whois(incoming.account())
                         .flatMap(_ -> approverCheck
@@ -70,9 +70,9 @@ final class Orders {
     }
 
     /// Before the first change these words are a yes to the plan, and whoever says them can read it.
-    private Optional<Refusal> unread(Incoming incoming, Heard.Control control) {
+    private Optional<Refusal> unread(Incoming incoming, ParsedCommand.Control control) {
         var word = word(control.order());
-        return control.order() != Heard.Order.ABORT && queue(incoming, control) instanceof Rooms.One(var queue)
+        return control.order() != ParsedCommand.Order.ABORT && queue(incoming, control) instanceof Rooms.One(var queue)
                 ? queue.holder()
                         .filter(run -> !run.touched())
                         .flatMap(run -> notifier.unread(run, incoming.place().chat()))
@@ -82,7 +82,8 @@ final class Orders {
                 : Optional.empty();
     }
 
-    private synchronized void order(Incoming incoming, Heard.Control control, long number, Optional<Refusal> doubt)
+    private synchronized void order(
+            Incoming incoming, ParsedCommand.Control control, long number, Optional<Refusal> doubt)
             throws InterruptedException {
         var person = people.whois(incoming.account());
         if (person.isEmpty()) {
@@ -109,7 +110,7 @@ final class Orders {
     }
 
     /// Whether the run that is meant walks, with no stop on record that it has yet to obey.
-    boolean goesOn(Incoming incoming, Heard.Control control) {
+    boolean goesOn(Incoming incoming, ParsedCommand.Control control) {
         return queue(incoming, control) instanceof Rooms.One(var queue)
                 && queue.holder()
                         .filter(run -> run.state() == RunState.RUNNING && !run.stopAsked())
@@ -117,7 +118,7 @@ final class Orders {
     }
 
     /// Whether a stop from this person is on record there, or an order that may have followed it.
-    boolean hasMovedOn(Incoming incoming, Heard.Control control) {
+    boolean hasMovedOn(Incoming incoming, ParsedCommand.Control control) {
         var name = people.whois(incoming.account()).map(Person::name);
         return queue(incoming, control) instanceof Rooms.One(var queue)
                 && queue.holder().stream()
@@ -137,9 +138,9 @@ final class Orders {
     /// Where the plan was named, the cluster that it holds, and no other: whoever presses a button on an old
     /// card means that card's run. A bare `stop` is for the only run of the room, for it does no harm; the other
     /// words may have been meant for a run that has just ended.
-    private Rooms.Found queue(Incoming incoming, Heard.Control control) {
+    private Rooms.Found queue(Incoming incoming, ParsedCommand.Control control) {
         var held = held(incoming, control);
-        if (held.size() == 1 && (control.plan().isPresent() || control.order() == Heard.Order.STOP)) {
+        if (held.size() == 1 && (control.plan().isPresent() || control.order() == ParsedCommand.Order.STOP)) {
             return new Rooms.One(held.getFirst());
         }
         return control.plan()
@@ -150,7 +151,7 @@ final class Orders {
                 .orElseGet(() -> rooms.find(incoming, control.cluster()));
     }
 
-    private List<RunQueue> held(Incoming incoming, Heard.Control control) {
+    private List<RunQueue> held(Incoming incoming, ParsedCommand.Control control) {
         return rooms.in(incoming, control.cluster()).stream()
                 .filter(queue -> queue.holder()
                         .filter(run -> control.plan()
@@ -160,7 +161,7 @@ final class Orders {
                 .toList();
     }
 
-    private Optional<Refusal> objection(Progress run, Heard.Order order, Person person, long number) {
+    private Optional<Refusal> objection(Progress run, ParsedCommand.Order order, Person person, long number) {
         if (!run.request().rule().allows(person)
                 && !person.name().equals(run.request().asker())) {
             return Optional.of(no(
@@ -168,7 +169,7 @@ final class Orders {
                     "Ask somebody of " + String.join(", ", run.request().rule().from()) + "."));
         }
         // Also one that comes too late to stop anything: it was the last word.
-        if (order == Heard.Order.STOP) {
+        if (order == ParsedCommand.Order.STOP) {
             stops.keySet().retainAll(ledger.open().stream().map(Progress::run).toList());
             stops.put(run.run(), number);
         }
@@ -191,21 +192,21 @@ final class Orders {
     }
 
     /// Whether another person than the asker has to say this.
-    private Optional<Refusal> alone(Progress run, Heard.Order order, Person person) {
-        return (order == Heard.Order.RESUME || order == Heard.Order.RETRY)
+    private Optional<Refusal> alone(Progress run, ParsedCommand.Order order, Person person) {
+        return (order == ParsedCommand.Order.RESUME || order == ParsedCommand.Order.RETRY)
                         && person.name().equals(run.request().asker())
                 ? Eligibility.askerAlone(run.request(), run.support(), run.touched(), expiry.isOver(run), word(order))
                 : Optional.empty();
     }
 
     /// Whoever says stop is not to see the run go on by a word from before, whose account took long to look up.
-    private Optional<Refusal> overtaken(Progress run, Heard.Order order, long number) {
-        return order != Heard.Order.STOP && stops.getOrDefault(run.run(), number) > number
+    private Optional<Refusal> overtaken(Progress run, ParsedCommand.Order order, long number) {
+        return order != ParsedCommand.Order.STOP && stops.getOrDefault(run.run(), number) > number
                 ? Optional.of(no("`stop` was said meanwhile.", "Say `" + word(order) + "` again if you still mean it."))
                 : Optional.empty();
     }
 
-    private void obey(Incoming incoming, RunQueue queue, Progress run, Heard.Order order, Person person)
+    private void obey(Incoming incoming, RunQueue queue, Progress run, ParsedCommand.Order order, Person person)
             throws InterruptedException {
         var account = incoming.account().toString();
         var event = switch (order) {
@@ -216,7 +217,7 @@ final class Orders {
         };
         // What it led to at once: by the time somebody reads it the run may be further on.
         RunState state;
-        if (order == Heard.Order.STOP) {
+        if (order == ParsedCommand.Order.STOP) {
             var heard = ledger.hear(run.run(), event);
             if (heard.isEmpty()) {
                 tell(incoming, nothingIn(queue));
@@ -237,7 +238,7 @@ final class Orders {
         }
     }
 
-    private static String word(Heard.Order order) {
+    private static String word(ParsedCommand.Order order) {
         return order.name().toLowerCase(Locale.ROOT);
     }
 

@@ -6,10 +6,10 @@ import dev.quorate.core.notice.PlainText;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /// `stop` is kept then, too.
 ///
 /// Each thread of such a chat is one thing that was said, at one bot, and so names the delivery.
-public final class StandbyEngine implements Ears {
+public final class StandbyEngine implements MessageHandler {
     private final ChatPort.Live chat;
     private final Grammar grammar;
     private final Inbox inbox;

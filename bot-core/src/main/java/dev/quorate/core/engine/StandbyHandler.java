@@ -1,16 +1,16 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Hears a chat that delivers to whichever bot it finds, at one that stands by. What was said is kept for the bot that
 /// leads; nothing is answered here, not even that somebody says too much at once.
-public final class StandbyHandler implements Ears {
+public final class StandbyHandler implements MessageHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyHandler.class);
 
     private final Inbox inbox;

@@ -6,7 +6,7 @@ import dev.quorate.core.approval.Permit;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.command.Heard;
+import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
@@ -53,7 +53,7 @@ final class Votes {
     }
 
     /// Everybody is looked up first, outside of the lock: a chat that answers slowly holds nobody up.
-    void approve(Incoming incoming, Heard.Approve said) {
+    void approve(Incoming incoming, ParsedCommand.Approve said) {
         var run = waiting(incoming, said.plan());
         var facts = run.map(plan -> approverCheck.facts(plan, rooms.of(plan), incoming))
                 .orElseGet(() -> approverCheck.facts(incoming, Optional.of("its card is on its way")));
@@ -84,7 +84,7 @@ final class Votes {
                 : Optional.empty();
     }
 
-    void deny(Incoming incoming, Heard.Deny said) {
+    void deny(Incoming incoming, ParsedCommand.Deny said) {
         var facts = approverCheck.facts(incoming, Optional.empty());
         onPlan(
                 incoming,
@@ -103,7 +103,7 @@ final class Votes {
                         facts));
     }
 
-    void withdraw(Incoming incoming, Heard.Withdraw said) {
+    void withdraw(Incoming incoming, ParsedCommand.Withdraw said) {
         onPlan(incoming, said.plan(), approverCheck.facts(incoming, Optional.empty()), (progress, person) -> {
             if (!person.name().equals(progress.request().asker())) {
                 refuse(

@@ -30,8 +30,8 @@ final class AlmostCommandsTest {
             new Named("add-member", Phrase.of("add member NAME:NAME at ADDRESS:ADDRESS"), "add one"),
             new Named("recover", Phrase.of("recover cluster from X:MEMBER [lost Y,Z:MEMBERS]"), "after a disaster")));
 
-    private static Heard.NotUnderstood refused(String line) {
-        return (Heard.NotUnderstood) GRAMMAR.parse(line);
+    private static ParsedCommand.NotUnderstood refused(String line) {
+        return (ParsedCommand.NotUnderstood) GRAMMAR.parse(line);
     }
 
     @ParameterizedTest(name = "`{0}`")
@@ -112,8 +112,8 @@ final class AlmostCommandsTest {
                 .isEqualTo(recovery(Map.of("X", member("node1")), Optional.empty()));
     }
 
-    private static Heard recovery(Map<String, Ask.Argument> slots, Optional<String> reason) {
-        return new Heard.Wanted("recover", Optional.empty(), slots, reason, false);
+    private static ParsedCommand recovery(Map<String, Ask.Argument> slots, Optional<String> reason) {
+        return new ParsedCommand.Wanted("recover", Optional.empty(), slots, reason, false);
     }
 
     private static Ask.Argument member(String word) {
@@ -123,14 +123,14 @@ final class AlmostCommandsTest {
     @Test
     void a_digest_may_have_zeros_and_four_characters_are_enough() {
         assertThat(GRAMMAR.parse("approve 0a00"))
-                .isEqualTo(new Heard.Approve("0a00", Optional.empty(), Optional.empty()));
+                .isEqualTo(new ParsedCommand.Approve("0a00", Optional.empty(), Optional.empty()));
         assertThat(refused("approve 0a0").refusal().instead()).contains("at least 4");
     }
 
     @Test
     void help_is_asked_about_a_command_of_several_words() {
         assertThat(GRAMMAR.parse("help replace member"))
-                .isEqualTo(new Heard.Question(Heard.Kind.HELP, Optional.empty(), "replace member"));
+                .isEqualTo(new ParsedCommand.Question(ParsedCommand.Kind.HELP, Optional.empty(), "replace member"));
     }
 
     @Test
@@ -166,6 +166,6 @@ final class AlmostCommandsTest {
     }
 
     private static String reason(String line) {
-        return ((Heard.Deny) GRAMMAR.parse(line)).reason();
+        return ((ParsedCommand.Deny) GRAMMAR.parse(line)).reason();
     }
 }

@@ -35,7 +35,7 @@ class AnyLineTest {
             var began = threads.getCurrentThreadCpuTime();
             var heard = parse(grammar, line);
             took += threads.getCurrentThreadCpuTime() - began;
-            understood += heard instanceof Heard.NotUnderstood ? 0 : 1;
+            understood += heard instanceof ParsedCommand.NotUnderstood ? 0 : 1;
             assertThat(values(heard)).as("seed %s, line [%s]", SEED, line).allMatch(AnyLineTest::isHarmless);
         }
         assertThat(Duration.ofNanos(took)).isLessThan(Duration.ofSeconds(5));
@@ -44,7 +44,7 @@ class AnyLineTest {
                 .isGreaterThan(500);
     }
 
-    private static Heard parse(Grammar grammar, String line) {
+    private static ParsedCommand parse(Grammar grammar, String line) {
         try {
             return grammar.parse(line);
         } catch (RuntimeException e) {
@@ -66,26 +66,26 @@ class AnyLineTest {
                                 || c == '-');
     }
 
-    private static Stream<String> values(Heard heard) {
+    private static Stream<String> values(ParsedCommand heard) {
         return switch (heard) {
-            case Heard.Question(_, var cluster, var word) ->
+            case ParsedCommand.Question(_, var cluster, var word) ->
                 Stream.concat(
                         cluster.stream().map(ClusterName::value),
                         word.isEmpty() ? Stream.of() : Stream.of(word.split(" ", -1)));
-            case Heard.Wanted wanted ->
+            case ParsedCommand.Wanted wanted ->
                 Stream.concat(
                         wanted.cluster().stream().map(ClusterName::value),
                         wanted.slots().values().stream().map(AnyLineTest::word));
-            case Heard.Approve approve ->
+            case ParsedCommand.Approve approve ->
                 Stream.concat(
                         Stream.of(approve.plan()), approve.cluster().stream().map(ClusterName::value));
-            case Heard.Deny deny -> Stream.of(deny.plan());
-            case Heard.Withdraw withdraw -> Stream.of(withdraw.plan());
-            case Heard.Recheck(var plan) -> Stream.of(plan);
-            case Heard.Control control ->
+            case ParsedCommand.Deny deny -> Stream.of(deny.plan());
+            case ParsedCommand.Withdraw withdraw -> Stream.of(withdraw.plan());
+            case ParsedCommand.Recheck(var plan) -> Stream.of(plan);
+            case ParsedCommand.Control control ->
                 Stream.concat(
                         control.plan().stream(), control.cluster().stream().map(ClusterName::value));
-            case Heard.NotUnderstood _ -> Stream.of();
+            case ParsedCommand.NotUnderstood _ -> Stream.of();
         };
     }
 

@@ -37,12 +37,12 @@ class GrammarTest {
                         "move-member", Phrase.of("move member X:MEMBER to ADDRESS:ADDRESS"), "move it to a new host")));
     }
 
-    static Heard parse(String line) {
+    static ParsedCommand parse(String line) {
         return grammar().parse(line);
     }
 
-    private static Heard.Wanted replace(String word, Optional<String> reason, boolean preview) {
-        return new Heard.Wanted(
+    private static ParsedCommand.Wanted replace(String word, Optional<String> reason, boolean preview) {
+        return new ParsedCommand.Wanted(
                 "replace-member", Optional.empty(), Map.of("X", new Ask.ForMember(new Target(word))), reason, preview);
     }
 
@@ -68,7 +68,7 @@ class GrammarTest {
     @ParameterizedTest(name = "`{0}` is understood, as help promises")
     @MethodSource("phrases")
     void every_phrase_of_help_parses(String line) {
-        assertThat(parse(line)).isNotInstanceOf(Heard.NotUnderstood.class);
+        assertThat(parse(line)).isNotInstanceOf(ParsedCommand.NotUnderstood.class);
         assertThat(parse("  " + line.replace(" ", " \t ") + "  "))
                 .as("with blanks")
                 .isEqualTo(parse(line.replace("I say so", "I \t say \t so")));
@@ -112,15 +112,17 @@ class GrammarTest {
                 "check upgrade to etcd 3.6",
             })
     void a_version_is_heard_as_people_say_it(String line) {
-        assertThat(parse(line)).isEqualTo(new Heard.Question(Heard.Kind.UPGRADE, Optional.empty(), "3.6"));
+        assertThat(parse(line))
+                .isEqualTo(new ParsedCommand.Question(ParsedCommand.Kind.UPGRADE, Optional.empty(), "3.6"));
     }
 
     @Test
     void a_check_of_an_upgrade_wants_one_version_and_may_name_a_cluster() {
         assertThat(parse("check upgrade v3.6.17 on prod-eu"))
-                .isEqualTo(new Heard.Question(Heard.Kind.UPGRADE, Optional.of(new ClusterName("prod-eu")), "v3.6.17"));
-        assertThat(parse("check upgrade")).isInstanceOf(Heard.NotUnderstood.class);
-        assertThat(parse("check upgrade 3.5 3.6")).isInstanceOf(Heard.NotUnderstood.class);
+                .isEqualTo(new ParsedCommand.Question(
+                        ParsedCommand.Kind.UPGRADE, Optional.of(new ClusterName("prod-eu")), "v3.6.17"));
+        assertThat(parse("check upgrade")).isInstanceOf(ParsedCommand.NotUnderstood.class);
+        assertThat(parse("check upgrade 3.5 3.6")).isInstanceOf(ParsedCommand.NotUnderstood.class);
     }
 
     @ParameterizedTest(name = "`{0}`")
@@ -139,7 +141,8 @@ class GrammarTest {
     @ValueSource(
             strings = {"stop!", "Stop.", "\"stop\"", "\u201cstop\u201d", "`stop`", "stop !", "stop \"\"", "stop \""})
     void whoever_shouts_stop_is_heard(String line) {
-        assertThat(parse(line)).isEqualTo(new Heard.Control(Heard.Order.STOP, Optional.empty(), Optional.empty()));
+        assertThat(parse(line))
+                .isEqualTo(new ParsedCommand.Control(ParsedCommand.Order.STOP, Optional.empty(), Optional.empty()));
     }
 
     /// As cards, alerts and phones write it.
@@ -176,7 +179,7 @@ class GrammarTest {
     void a_reason_keeps_its_text(String reason) {
         assertThat(parse("replace member node2 because " + reason))
                 .isEqualTo(replace("node2", Optional.of(reason), false));
-        assertThat(parse("deny 7F3A BECAUSE   " + reason + " ")).isEqualTo(new Heard.Deny("7f3a", reason));
+        assertThat(parse("deny 7F3A BECAUSE   " + reason + " ")).isEqualTo(new ParsedCommand.Deny("7f3a", reason));
     }
 
     /// `\u0130` is two characters long in lower case.
@@ -188,13 +191,13 @@ class GrammarTest {
                 "health \u0130 because"
             })
     void letters_that_grow_in_lower_case_do_not_break_the_search_for_because(String line) {
-        assertThat(parse(line)).isInstanceOf(Heard.NotUnderstood.class);
+        assertThat(parse(line)).isInstanceOf(ParsedCommand.NotUnderstood.class);
     }
 
     @Test
     void because_within_a_word_or_in_front_of_all_is_no_clause() {
         assertThat(parse("replace member because1")).isEqualTo(replace("because1", Optional.empty(), false));
-        assertThat(parse("because I can")).isInstanceOf(Heard.NotUnderstood.class);
+        assertThat(parse("because I can")).isInstanceOf(ParsedCommand.NotUnderstood.class);
         assertThat(parse("replace member node2 because")).isEqualTo(replace("node2", Optional.empty(), false));
     }
 
@@ -204,7 +207,7 @@ class GrammarTest {
             var line = "deny 7f3a because " + "x".repeat(padding) + "\ud83d\udd25\ud83d\udd25";
             assertThat(parse(line))
                     .isInstanceOfSatisfying(
-                            Heard.Deny.class,
+                            ParsedCommand.Deny.class,
                             deny -> assertThat(deny.reason())
                                     .matches(reason -> reason.equals(new String(
                                             reason.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8))));
@@ -214,12 +217,14 @@ class GrammarTest {
     @Test
     void on_cluster_says_which_one_wherever_it_fits() {
         var name = Optional.of(new ClusterName("prod-eu"));
-        assertThat(parse("health on prod-eu")).isEqualTo(new Heard.Question(Heard.Kind.HEALTH, name, ""));
-        assertThat(parse("stop ON prod-eu")).isEqualTo(new Heard.Control(Heard.Order.STOP, Optional.empty(), name));
+        assertThat(parse("health on prod-eu"))
+                .isEqualTo(new ParsedCommand.Question(ParsedCommand.Kind.HEALTH, name, ""));
+        assertThat(parse("stop ON prod-eu"))
+                .isEqualTo(new ParsedCommand.Control(ParsedCommand.Order.STOP, Optional.empty(), name));
         assertThat(parse("approve 7f3a on prod-eu because yes"))
-                .isEqualTo(new Heard.Approve("7f3a", Optional.of("yes"), name));
+                .isEqualTo(new ParsedCommand.Approve("7f3a", Optional.of("yes"), name));
         assertThat(parse("preview replace member node2 on prod-eu"))
-                .isEqualTo(new Heard.Wanted(
+                .isEqualTo(new ParsedCommand.Wanted(
                         "replace-member",
                         name,
                         Map.of("X", new Ask.ForMember(new Target("node2"))),
@@ -230,7 +235,7 @@ class GrammarTest {
     @Test
     void a_phrase_with_two_slots_and_a_word_between_them_fills_both() {
         assertThat(parse("move member node2 TO 10.0.1.9"))
-                .isEqualTo(new Heard.Wanted(
+                .isEqualTo(new ParsedCommand.Wanted(
                         "move-member",
                         Optional.empty(),
                         Map.of(
@@ -265,7 +270,7 @@ class GrammarTest {
         replace member 10.0.1.2/24  | Only letters, digits
         """)
     void a_line_that_is_almost_right_is_told_what_to_say(String line, String words) {
-        assertThat(parse(line)).isInstanceOfSatisfying(Heard.NotUnderstood.class, no -> {
+        assertThat(parse(line)).isInstanceOfSatisfying(ParsedCommand.NotUnderstood.class, no -> {
             assertThat(no.refusal().text()).contains(words);
             assertThat(no.refusal().instead()).matches(".*[.?]");
         });
@@ -310,7 +315,7 @@ class GrammarTest {
     void a_near_miss_suggests_the_right_command(String typo, String usage) {
         assertThat(parse(typo))
                 .isInstanceOfSatisfying(
-                        Heard.NotUnderstood.class,
+                        ParsedCommand.NotUnderstood.class,
                         no -> assertThat(no.refusal().instead()).isEqualTo("Did you mean `" + usage + "`?"));
     }
 
@@ -319,7 +324,7 @@ class GrammarTest {
     void a_far_miss_points_at_help_and_guesses_nothing(String line) {
         assertThat(parse(line))
                 .isInstanceOfSatisfying(
-                        Heard.NotUnderstood.class,
+                        ParsedCommand.NotUnderstood.class,
                         no -> assertThat(no.refusal().instead()).isEqualTo("Say `help` for what I understand."));
     }
 

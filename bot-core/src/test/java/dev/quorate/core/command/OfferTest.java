@@ -64,7 +64,9 @@ final class OfferTest {
             })
     void what_is_filled_in_is_heard_as_what_is_typed(String typed, String head, @Nullable String filled) {
         var sentence = offer(head).sentence(values(filled));
-        assertThat(GRAMMAR.parse(sentence)).isEqualTo(GRAMMAR.parse(typed)).isNotInstanceOf(Heard.NotUnderstood.class);
+        assertThat(GRAMMAR.parse(sentence))
+                .isEqualTo(GRAMMAR.parse(typed))
+                .isNotInstanceOf(ParsedCommand.NotUnderstood.class);
         assertThat(sentence.replace(" ", "")).isEqualTo(typed.replace(" ", ""));
     }
 
@@ -79,10 +81,10 @@ final class OfferTest {
             assertThat(offer.fields()).extracting(Field::name).doesNotHaveDuplicates();
             assertThat(GRAMMAR.parse(offer.sentence(all)))
                     .as(offer.sentence(all))
-                    .isNotInstanceOf(Heard.NotUnderstood.class);
+                    .isNotInstanceOf(ParsedCommand.NotUnderstood.class);
             assertThat(GRAMMAR.parse(offer.sentence(needed)))
                     .as(offer.sentence(needed))
-                    .isNotInstanceOf(Heard.NotUnderstood.class);
+                    .isNotInstanceOf(ParsedCommand.NotUnderstood.class);
         }
     }
 
@@ -117,7 +119,7 @@ final class OfferTest {
     @Test
     void a_field_for_one_word_cannot_hold_another_clause() {
         var sentence = offer("approve").sentence(Map.of("plan", "7f3a91c2 because I say so"));
-        assertThat(GRAMMAR.parse(sentence)).isInstanceOf(Heard.NotUnderstood.class);
+        assertThat(GRAMMAR.parse(sentence)).isInstanceOf(ParsedCommand.NotUnderstood.class);
         assertThat(offer("replace member").sentence(Map.of("member", "10.0.1.2 on other", "cluster", "prod")))
                 .isEqualTo("replace member 10.0.1.2_on_other on prod");
     }

@@ -17,21 +17,21 @@ import org.junit.jupiter.api.Test;
 final class StandbyHandlerTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final MemoryJournal journal = new MemoryJournal();
-    private final StandbyHandler ears = new StandbyHandler(journal.store().inbox(), new Roster(Map.of()), clock);
+    private final StandbyHandler handler = new StandbyHandler(journal.store().inbox(), new Roster(Map.of()), clock);
 
     @Test
     void what_a_chat_delivers_is_kept_once_for_the_bot_that_leads() {
-        ears.hear(said("U1", 1));
-        ears.hear(said("U1", 1));
+        handler.hear(said("U1", 1));
+        handler.hear(said("U1", 1));
         assertThat(kept()).containsExactly(said("U1", 1));
     }
 
     @Test
     void who_says_a_hundred_things_at_once_keeps_nobody_else_out_and_fills_no_store() {
         for (var number = 1; number <= 100; number++) {
-            ears.hear(said("U1", number));
+            handler.hear(said("U1", number));
         }
-        ears.hear(said("U2", 101));
+        handler.hear(said("U2", 101));
         assertThat(kept())
                 .hasSize(RateLimit.standard().atOnce() + 1)
                 .contains(said("U1", 1), said("U2", 101))

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Progress;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -53,9 +53,10 @@ public interface ChatService {
 
     /// - `title`: as people call the chat
     /// - `opening`: lets people in; throws where that cannot be
-    record Connection(String title, ChatPort chat, Consumer<Ears> opening, Runnable closing) implements AutoCloseable {
-        public void open(Ears ears) {
-            opening.accept(ears);
+    record Connection(String title, ChatPort chat, Consumer<MessageHandler> opening, Runnable closing)
+            implements AutoCloseable {
+        public void open(MessageHandler handler) {
+            opening.accept(handler);
         }
 
         @Override

@@ -3,7 +3,7 @@ package dev.quorate.chat.console;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.Place;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -98,10 +98,10 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     }
 
     /// Opens the socket and lets people in; what they say goes to `ears`.
-    public void listen(Ears ears) throws CannotListen {
+    public void listen(MessageHandler handler) throws CannotListen {
         var opened = SocketFile.listen(settings.socket());
         door = opened;
-        Thread.ofVirtual().name("console-door").start(() -> letIn(opened, ears));
+        Thread.ofVirtual().name("console-door").start(() -> letIn(opened, handler));
         LOG.info("the terminal chat listens at {}", settings.socket());
     }
 
@@ -125,10 +125,10 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         }
     }
 
-    private void letIn(ServerSocketChannel opened, Ears ears) {
+    private void letIn(ServerSocketChannel opened, MessageHandler handler) {
         while (opened.isOpen()) {
             try {
-                letIn(opened.accept(), ears);
+                letIn(opened.accept(), handler);
             } catch (ClosedChannelException e) {
                 return;
             } catch (IOException e) {
@@ -137,9 +137,9 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         }
     }
 
-    private void letIn(SocketChannel channel, Ears ears) throws IOException {
+    private void letIn(SocketChannel channel, MessageHandler handler) throws IOException {
         try {
-            var guest = new Guest(channel, peers.of(channel), hall, ears);
+            var guest = new Guest(channel, peers.of(channel), hall, handler);
             if (guests.size() >= MOST_GUESTS) {
                 LOG.warn("{} clients are connected; one more was sent away", MOST_GUESTS);
                 channel.close();

@@ -1,8 +1,8 @@
 package dev.quorate.chat.console;
 
 import dev.quorate.core.notice.PlainText;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.io.IOException;
@@ -20,18 +20,18 @@ final class Guest {
     private final SocketChannel channel;
     private final Peer peer;
     private final Hall hall;
-    private final Ears ears;
+    private final MessageHandler handler;
     private final Outbox outbox;
     private @Nullable Seat seat;
 
     /// Where it sits once it has said hello, and as whom.
     private record Seat(String name, Room room, String person) {}
 
-    Guest(SocketChannel channel, Peer peer, Hall hall, Ears ears) {
+    Guest(SocketChannel channel, Peer peer, Hall hall, MessageHandler handler) {
         this.channel = channel;
         this.peer = peer;
         this.hall = hall;
-        this.ears = ears;
+        this.handler = handler;
         this.outbox = new Outbox(
                 channel,
                 hall.error("You read too slowly: " + Outbox.MOST_WAITING
@@ -121,7 +121,7 @@ final class Guest {
         outbox.put(hall.heard(place.thread()));
         at.room().overhear(outbox, hall.said(place, who(at), text));
         try {
-            ears.hear(new Incoming(account(at), place, text));
+            handler.hear(new Incoming(account(at), place, text));
         } catch (RuntimeException e) {
             LOG.error("a line of {} was not taken", who(at), e);
             outbox.put(hall.broken(place));

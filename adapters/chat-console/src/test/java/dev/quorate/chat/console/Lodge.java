@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.Place;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// A bot behind a socket whose engine does as it is told: `on` says what it answers to a line, in the place it
 /// was said.
-final class Lodge implements AutoCloseable, Ears {
+final class Lodge implements AutoCloseable, MessageHandler {
     static final long PATIENCE_SECONDS = 10;
 
     final ConsoleChat chat;

@@ -21,7 +21,7 @@ import dev.quorate.core.mail.Whereabouts;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Place;
@@ -79,12 +79,12 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
     }
 
     /// Returns at once: Discord may be away. Throws where Discord has no room for all commands.
-    public synchronized void start(Ears ears) {
+    public synchronized void start(MessageHandler handler) {
         var hearing = new Hearing(
                 settings.guilds(),
                 commands.offers(),
                 commands.completion(),
-                ears,
+                handler,
                 Whereabouts.in(store.outbox(), Spot.CHAT),
                 new Shown(store, clock, via, this::collect),
                 tokens,

@@ -17,7 +17,7 @@ import dev.quorate.core.mail.Whereabouts;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Place;
@@ -59,19 +59,19 @@ public final class SlackChat implements ChatPort.Mailed, AutoCloseable {
     }
 
     /// Returns at once: Slack may be away. Throws where HTTP mode cannot listen, or has no good signing secret.
-    public synchronized void start(Ears ears) {
-        listen(ears);
+    public synchronized void start(MessageHandler handler) {
+        listen(handler);
         sending.start();
     }
 
     /// Hears without sending, as a bot that stands by does: what waits is for the one that leads to send. Otherwise as
     /// `start`.
-    public synchronized void listen(Ears ears) {
+    public synchronized void listen(MessageHandler handler) {
         var shown = new Shown(store, clock, via, this::collect);
         var hearing = new Hearing(
                 api.sdk(),
                 settings.botToken().secret(),
-                ears,
+                handler,
                 Whereabouts.in(store.outbox(), Spot.CHAT),
                 shown,
                 shown,

@@ -8,9 +8,9 @@ import dev.quorate.core.hearing.Typed;
 import dev.quorate.core.mail.Whereabouts;
 import dev.quorate.core.mail.Whereabouts.Posted;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.MessageHandler;
 import java.util.Optional;
 import java.util.Set;
 import net.dv8tion.jda.api.interactions.Interaction;
@@ -39,15 +39,21 @@ final class Clicks {
     private final Whereabouts whereabouts;
     private final Forms forms;
     private final Set<String> guilds;
-    private final Ears ears;
+    private final MessageHandler handler;
     private final Acknowledging answers;
     private final Clock clock;
 
-    Clicks(Whereabouts whereabouts, Forms forms, Set<String> guilds, Ears ears, Acknowledging answers, Clock clock) {
+    Clicks(
+            Whereabouts whereabouts,
+            Forms forms,
+            Set<String> guilds,
+            MessageHandler handler,
+            Acknowledging answers,
+            Clock clock) {
         this.whereabouts = whereabouts;
         this.forms = forms;
         this.guilds = guilds;
-        this.ears = ears;
+        this.handler = handler;
         this.answers = answers;
         this.clock = clock;
     }
@@ -128,7 +134,7 @@ final class Clicks {
             I interaction, Spot spot, String words, String delivery) {
         answers.expect(spot);
         try {
-            ears.hear(new Incoming(
+            handler.hear(new Incoming(
                     Messages.account(spot.user()), spot.place(), words, Manner.ADDRESSED, Optional.of(delivery)));
         } catch (RuntimeException e) {
             LOG.error("A press of Discord could not be kept", e);

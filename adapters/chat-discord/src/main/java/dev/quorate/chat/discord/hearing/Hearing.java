@@ -6,7 +6,7 @@ import dev.quorate.chat.discord.api.Tokens;
 import dev.quorate.core.command.Offer;
 import dev.quorate.core.mail.Whereabouts;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
+import dev.quorate.core.port.MessageHandler;
 import java.util.List;
 import java.util.Set;
 
@@ -18,7 +18,7 @@ public record Hearing(
         Set<String> guilds,
         List<Offer> offers,
         Completion completion,
-        Ears ears,
+        MessageHandler handler,
         Whereabouts whereabouts,
         Forms forms,
         Tokens tokens,
@@ -40,9 +40,9 @@ public record Hearing(
                 new Reception(
                         tree,
                         guilds,
-                        new Messages(guilds, ears),
-                        new Interactions(tree, completion, guilds, ears, answers),
-                        new Clicks(whereabouts, forms, guilds, ears, answers, clock)),
+                        new Messages(guilds, handler),
+                        new Interactions(tree, completion, guilds, handler, answers),
+                        new Clicks(whereabouts, forms, guilds, handler, answers, clock)),
                 clock);
     }
 }

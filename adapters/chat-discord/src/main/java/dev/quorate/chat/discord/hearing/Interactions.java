@@ -4,9 +4,9 @@ import dev.quorate.chat.discord.api.Spot;
 import dev.quorate.core.command.Candidate;
 import dev.quorate.core.hearing.Typed;
 import dev.quorate.core.layout.Inert;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.MessageHandler;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,14 +36,19 @@ final class Interactions {
     private final CommandTree tree;
     private final Completion completion;
     private final Set<String> guilds;
-    private final Ears ears;
+    private final MessageHandler handler;
     private final Acknowledging answers;
 
-    Interactions(CommandTree tree, Completion completion, Set<String> guilds, Ears ears, Acknowledging answers) {
+    Interactions(
+            CommandTree tree,
+            Completion completion,
+            Set<String> guilds,
+            MessageHandler handler,
+            Acknowledging answers) {
         this.tree = tree;
         this.completion = completion;
         this.guilds = guilds;
-        this.ears = ears;
+        this.handler = handler;
         this.answers = answers;
     }
 
@@ -67,7 +72,7 @@ final class Interactions {
     private void said(SlashCommandInteraction command, Spot spot, String sentence, Manner manner) {
         answers.expect(spot);
         try {
-            ears.hear(new Incoming(
+            handler.hear(new Incoming(
                     Messages.account(spot.user()),
                     spot.place(),
                     sentence,

@@ -1,9 +1,9 @@
 package dev.quorate.chat.discord.hearing;
 
 import dev.quorate.chat.discord.api.Spot;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import java.util.Optional;
 import java.util.Set;
@@ -27,11 +27,11 @@ final class Messages {
                     + " wrote there. Use `/quorate`, or mention me and not the role of my name.";
 
     private final Set<String> guilds;
-    private final Ears ears;
+    private final MessageHandler handler;
 
-    Messages(Set<String> guilds, Ears ears) {
+    Messages(Set<String> guilds, MessageHandler handler) {
         this.guilds = guilds;
-        this.ears = ears;
+        this.handler = handler;
     }
 
     static People.Account account(String user) {
@@ -118,7 +118,7 @@ final class Messages {
         var text = Speech.typed(said, message.getJDA().getSelfUser().getId());
         var delivery = Optional.of("msg/" + message.getId());
         try {
-            ears.hear(new Incoming(account(spot.user()), spot.place(), text, manner, delivery));
+            handler.hear(new Incoming(account(spot.user()), spot.place(), text, manner, delivery));
         } catch (RuntimeException e) {
             LOG.error("A message of Discord could not be kept", e);
             notKept(message);

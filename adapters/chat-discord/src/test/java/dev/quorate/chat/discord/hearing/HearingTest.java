@@ -12,7 +12,7 @@ import dev.quorate.chat.discord.fake.Person;
 import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.command.Field;
-import dev.quorate.core.command.Heard;
+import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.hearing.Reach;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Incoming;
@@ -146,7 +146,7 @@ final class HearingTest {
 
         assertThat(listener.texts()).containsExactlyInAnyOrderElementsOf(filled.keySet());
         for (var text : listener.texts()) {
-            assertThat(Listener.grammar().parse(text)).as(text).isNotInstanceOf(Heard.NotUnderstood.class);
+            assertThat(Listener.grammar().parse(text)).as(text).isNotInstanceOf(ParsedCommand.NotUnderstood.class);
         }
         assertThat(listener.heard()).extracting(Incoming::manner).containsOnly(Manner.ADDRESSED);
         assertNothingForbidden();

@@ -17,8 +17,8 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.RunId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ import net.dv8tion.jda.api.modals.Modal;
 
 /// Everything that the way in is plugged into, remembering what it was told. It takes each delivery once, as the
 /// engine does.
-final class Listener implements Ears, Whereabouts, Forms, Completion, AutoCloseable {
+final class Listener implements MessageHandler, Whereabouts, Forms, Completion, AutoCloseable {
     static final String DIGEST = "ab12".repeat(16);
 
     private record Named(String name, Phrase phrase, String summary) implements Runbook {

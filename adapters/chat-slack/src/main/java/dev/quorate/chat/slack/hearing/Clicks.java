@@ -8,9 +8,9 @@ import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.mail.Whereabouts;
 import dev.quorate.core.mail.Whereabouts.Posted;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.MessageHandler;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -27,17 +27,24 @@ final class Clicks {
 
     private final Self self;
     private final Whereabouts whereabouts;
-    private final Ears ears;
+    private final MessageHandler handler;
     private final Modals modals;
     private final Opening opening;
     private final Aside aside;
     private final Clock clock;
     private final Once once = new Once();
 
-    Clicks(Self self, Whereabouts whereabouts, Ears ears, Modals modals, Opening opening, Aside aside, Clock clock) {
+    Clicks(
+            Self self,
+            Whereabouts whereabouts,
+            MessageHandler handler,
+            Modals modals,
+            Opening opening,
+            Aside aside,
+            Clock clock) {
         this.self = self;
         this.whereabouts = whereabouts;
-        this.ears = ears;
+        this.handler = handler;
         this.modals = modals;
         this.opening = opening;
         this.aside = aside;
@@ -140,7 +147,7 @@ final class Clicks {
     }
 
     private void hear(Spot spot, String words, String delivery) {
-        ears.hear(new Incoming(
+        handler.hear(new Incoming(
                 Messages.account(spot.user()), spot.place(), words, Manner.ADDRESSED, Optional.of(delivery)));
     }
 

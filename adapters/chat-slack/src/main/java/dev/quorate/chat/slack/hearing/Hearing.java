@@ -3,7 +3,7 @@ package dev.quorate.chat.slack.hearing;
 import com.slack.api.Slack;
 import dev.quorate.core.mail.Whereabouts;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
+import dev.quorate.core.port.MessageHandler;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 public record Hearing(
         Slack slack,
         String botToken,
-        Ears ears,
+        MessageHandler handler,
         Whereabouts whereabouts,
         Modals modals,
         Aside aside,
@@ -45,9 +45,9 @@ public record Hearing(
                 slack,
                 new Reception(
                         self,
-                        ears,
-                        new Messages(self, whereabouts, ears, new Outsiders(aside, clock), changed::accept),
-                        new Clicks(self, whereabouts, ears, modals, opening, aside, clock),
+                        handler,
+                        new Messages(self, whereabouts, handler, new Outsiders(aside, clock), changed::accept),
+                        new Clicks(self, whereabouts, handler, modals, opening, aside, clock),
                         isAbsent));
     }
 }

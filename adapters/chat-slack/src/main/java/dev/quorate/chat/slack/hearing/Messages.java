@@ -3,9 +3,9 @@ package dev.quorate.chat.slack.hearing;
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.api.Spot;
 import dev.quorate.core.mail.Whereabouts;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class Messages {
 
     private final Self self;
     private final Whereabouts whereabouts;
-    private final Ears ears;
+    private final MessageHandler handler;
     private final Outsiders outsiders;
     private final Changes changes;
 
@@ -27,10 +27,10 @@ final class Messages {
         void changed(String user);
     }
 
-    Messages(Self self, Whereabouts whereabouts, Ears ears, Outsiders outsiders, Changes changes) {
+    Messages(Self self, Whereabouts whereabouts, MessageHandler handler, Outsiders outsiders, Changes changes) {
         this.self = self;
         this.whereabouts = whereabouts;
-        this.ears = ears;
+        this.handler = handler;
         this.outsiders = outsiders;
         this.changes = changes;
     }
@@ -60,7 +60,7 @@ final class Messages {
 
     private void hear(JsonObject event, Spot spot, Manner manner, String delivery) {
         var text = Speech.typed(Field.text(event, "text"), self.user());
-        ears.hear(new Incoming(account(spot.user()), spot.place(), text, manner, Optional.of(delivery)));
+        handler.hear(new Incoming(account(spot.user()), spot.place(), text, manner, Optional.of(delivery)));
     }
 
     static People.Account account(String user) {

@@ -11,9 +11,9 @@ import com.slack.api.bolt.request.builtin.SlashCommandRequest;
 import com.slack.api.bolt.request.builtin.UrlVerificationRequest;
 import com.slack.api.bolt.request.builtin.ViewSubmissionRequest;
 import com.slack.api.bolt.response.Response;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.MessageHandler;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,16 +25,16 @@ final class Reception implements Middleware {
             "{\"response_action\":\"errors\",\"errors\":{\"" + Modals.REASON + "\":\"Say why.\"}}";
 
     private final Self self;
-    private final Ears ears;
+    private final MessageHandler handler;
     private final Messages messages;
     private final Clicks clicks;
     private final Predicate<String> isAbsent;
 
     /// - `isAbsent`: whether the bot is not in this channel; answered within two seconds
-    Reception(Self self, Ears ears, Messages messages, Clicks clicks, Predicate<String> isAbsent) {
+    Reception(Self self, MessageHandler handler, Messages messages, Clicks clicks, Predicate<String> isAbsent) {
         this.isAbsent = isAbsent;
         this.self = self;
-        this.ears = ears;
+        this.handler = handler;
         this.messages = messages;
         this.clicks = clicks;
     }
@@ -98,7 +98,7 @@ final class Reception implements Middleware {
         var user = Objects.requireNonNullElse(command.getUserId(), "");
         var text = Speech.typed(Objects.requireNonNullElse(command.getText(), ""), self.user());
         Spots.command(channel, trigger, user)
-                .ifPresent(spot -> ears.hear(new Incoming(
+                .ifPresent(spot -> handler.hear(new Incoming(
                         Messages.account(user),
                         spot.place(),
                         text.isEmpty() ? "help" : text,

@@ -11,8 +11,8 @@ import dev.quorate.chat.slack.api.Spot;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.core.mail.Whereabouts;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.Ears;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.run.RunId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Everything that the way in is plugged into, remembering what it was told.
-final class Listener implements Ears, Whereabouts, Modals, Aside {
+final class Listener implements MessageHandler, Whereabouts, Modals, Aside {
     static final String DIGEST = "ab12".repeat(16);
     static final String STATED = "cd34".repeat(16);
 

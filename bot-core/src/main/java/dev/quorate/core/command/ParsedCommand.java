@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// What a person's words mean.
-public sealed interface Heard {
+public sealed interface ParsedCommand {
     /// A question: answered at once, changes nothing.
-    record Question(Kind kind, Optional<ClusterName> cluster, String word) implements Heard {}
+    record Question(Kind kind, Optional<ClusterName> cluster, String word) implements ParsedCommand {}
 
     /// `word` of a Question is the command to explain for HELP, the run or plan for STATUS and BRIEF, the
     /// version for UPGRADE, empty otherwise.
@@ -31,24 +31,24 @@ public sealed interface Heard {
             Map<String, Ask.Argument> slots,
             Optional<String> reason,
             boolean preview)
-            implements Heard {
+            implements ParsedCommand {
         public Wanted {
             slots = Map.copyOf(slots);
         }
     }
 
     /// A yes to a plan, named by the first characters of its digest.
-    record Approve(String plan, Optional<String> reason, Optional<ClusterName> cluster) implements Heard {}
+    record Approve(String plan, Optional<String> reason, Optional<ClusterName> cluster) implements ParsedCommand {}
 
-    record Deny(String plan, String reason) implements Heard {}
+    record Deny(String plan, String reason) implements ParsedCommand {}
 
-    record Withdraw(String plan) implements Heard {}
+    record Withdraw(String plan) implements ParsedCommand {}
 
     /// Whether the plan still fits what is there; changes nothing.
-    record Recheck(String plan) implements Heard {}
+    record Recheck(String plan) implements ParsedCommand {}
 
     /// A word to the run that is under way. `plan` is the one that is meant, where it was said.
-    record Control(Order order, Optional<String> plan, Optional<ClusterName> cluster) implements Heard {}
+    record Control(Order order, Optional<String> plan, Optional<ClusterName> cluster) implements ParsedCommand {}
 
     enum Order {
         STOP,
@@ -58,5 +58,5 @@ public sealed interface Heard {
     }
 
     /// Not understood. `command` tells whether it begins as a command does.
-    record NotUnderstood(Refusal refusal, boolean command) implements Heard {}
+    record NotUnderstood(Refusal refusal, boolean command) implements ParsedCommand {}
 }
