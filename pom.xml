@@ -738,7 +738,7 @@
               <!-- A spec of how long a line takes says nothing on a machine full of mutants; an hour of outage takes too long. -->
               <excludedTestClasses>
                 <param>dev.quorate.core.command.AnyLineTest</param>
-                <param>dev.quorate.core.mail.*</param>
+                <param>dev.quorate.core.delivery.*</param>
                 <param>dev.quorate.core.layout.*</param>
               </excludedTestClasses>
               <jvmArgs>

@@ -56,7 +56,7 @@
               <includes>
                 <include>dev/quorate/core/cluster/Scene*.class</include>
                 <include>dev/quorate/core/layout/Scenes*.class</include>
-                <include>dev/quorate/core/mail/*.class</include>
+                <include>dev/quorate/core/delivery/*.class</include>
                 <include>dev/quorate/core/layout/Hostile*.class</include>
               </includes>
               <excludes>

@@ -2,8 +2,8 @@ package dev.quorate.deploy;
 
 import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
+import dev.quorate.core.delivery.Relay;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.mail.Relay;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;

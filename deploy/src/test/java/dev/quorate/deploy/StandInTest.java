@@ -7,7 +7,7 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.mail.Whereabouts;
+import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -166,12 +166,12 @@ final class StandInTest {
 
     private boolean isShown() {
         return !record.runs().isEmpty()
-                && Whereabouts.in(record.outbox(), "slack")
+                && MessageIndex.in(record.outbox(), "slack")
                         .isShownWhole(record.runs().getFirst());
     }
 
     private String card() {
-        return Whereabouts.in(record.outbox(), "slack")
+        return MessageIndex.in(record.outbox(), "slack")
                 .card(run().request().plan().digest().hex())
                 .orElseThrow()
                 .id();

@@ -33,8 +33,7 @@ final class DoorsTest {
             "redaction",
             "picture",
             "port",
-            "mail",
-            "hearing",
+            "delivery",
             "rehearsal",
             "engine");
 

@@ -2,7 +2,7 @@ package dev.quorate.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.mail.Outage;
+import dev.quorate.core.delivery.Outage;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

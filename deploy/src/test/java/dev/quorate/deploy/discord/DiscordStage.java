@@ -11,8 +11,8 @@ import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.hearing.Reach;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -77,7 +77,9 @@ final class DiscordStage implements AutoCloseable {
         Waiting.until(
                 "the gateway",
                 PATIENCE,
-                () -> chat.reach().filter(Reach.Ready.class::isInstance).isPresent());
+                () -> chat.reach()
+                        .filter(ConnectionState.Ready.class::isInstance)
+                        .isPresent());
         Waiting.until(
                 "the commands",
                 PATIENCE,

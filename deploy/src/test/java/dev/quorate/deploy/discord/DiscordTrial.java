@@ -8,7 +8,7 @@ import dev.quorate.chat.discord.api.Token;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Place;
 import dev.quorate.deploy.forgery.No;
@@ -66,7 +66,9 @@ final class DiscordTrial implements Trial {
         Waiting.until(
                 "the gateway",
                 Scene.PATIENCE,
-                () -> chat.reach().filter(Reach.Ready.class::isInstance).isPresent());
+                () -> chat.reach()
+                        .filter(ConnectionState.Ready.class::isInstance)
+                        .isPresent());
         Waiting.until(
                 "the commands",
                 Scene.PATIENCE,

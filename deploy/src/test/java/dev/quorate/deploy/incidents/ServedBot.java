@@ -8,8 +8,8 @@ import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.engine.Engine;
-import dev.quorate.core.hearing.Reach;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -115,7 +115,10 @@ final class ServedBot implements AutoCloseable {
         Waiting.until(
                 "the gateway",
                 PATIENCE,
-                () -> discordChat.reach().filter(Reach.Ready.class::isInstance).isPresent());
+                () -> discordChat
+                        .reach()
+                        .filter(ConnectionState.Ready.class::isInstance)
+                        .isPresent());
         Waiting.until(
                 "the commands",
                 PATIENCE,

@@ -7,7 +7,7 @@ import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.run.Place;
 import dev.quorate.deploy.forgery.No;
 import dev.quorate.deploy.forgery.OpenPlan;
@@ -175,7 +175,9 @@ final class Stage implements Trial {
         Waiting.until(
                 "the refusal",
                 Scene.PATIENCE,
-                () -> chat.reach().filter(Reach.Refused.class::isInstance).isPresent());
+                () -> chat.reach()
+                        .filter(ConnectionState.Refused.class::isInstance)
+                        .isPresent());
     }
 
     /// Another organization reads along in the room.

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord;
 
 import dev.quorate.chat.discord.api.Breaker;
 import dev.quorate.chat.discord.api.Directory;
-import dev.quorate.chat.discord.api.DiscordCourier;
+import dev.quorate.chat.discord.api.DiscordClient;
 import dev.quorate.chat.discord.api.DiscordDialect;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.Spot;
@@ -14,10 +14,10 @@ import dev.quorate.chat.discord.hearing.Hearing;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Offer;
-import dev.quorate.core.hearing.Reach;
-import dev.quorate.core.mail.PostedPlans;
-import dev.quorate.core.mail.Sending;
-import dev.quorate.core.mail.Whereabouts;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.PostedPlans;
+import dev.quorate.core.delivery.Sending;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -72,10 +72,10 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
         rest = new Rest(settings.apiUrl(), settings.token(), breaker, clock);
         tokens = new Tokens(clock);
         directory = new Directory(rest, settings.guilds(), clock);
-        var courier = new DiscordCourier(rest, tokens);
+        var chatClient = new DiscordClient(rest, tokens);
         var dialect = new DiscordDialect();
-        sending = new Sending<>(courier, store, new ComponentRendering(), approvers, dialect, clock);
-        plans = new PostedPlans(courier, store, dialect, via, sending::collect, clock);
+        sending = new Sending<>(chatClient, store, new ComponentRendering(), approvers, dialect, clock);
+        plans = new PostedPlans(chatClient, store, dialect, via, sending::collect, clock);
     }
 
     /// Returns at once: Discord may be away. Throws where Discord has no room for all commands.
@@ -85,7 +85,7 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
                 commands.offers(),
                 commands.completion(),
                 handler,
-                Whereabouts.in(store.outbox(), Spot.CHAT),
+                MessageIndex.in(store.outbox(), Spot.CHAT),
                 new Shown(store, clock, via, this::collect),
                 tokens,
                 clock);
@@ -97,13 +97,13 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
     }
 
     /// How the way from Discord to us is; empty before the start.
-    public synchronized Optional<Reach> reach() {
+    public synchronized Optional<ConnectionState> reach() {
         return gateway.map(Gateway::reach);
     }
 
     @Override
     public Optional<String> trouble() {
-        return reach().filter(now -> !(now instanceof Reach.Ready)).map(Reach::text);
+        return reach().filter(now -> !(now instanceof ConnectionState.Ready)).map(ConnectionState::text);
     }
 
     @Override
@@ -123,7 +123,7 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
 
     @Override
     public boolean showsWhole(RunId run) {
-        return Whereabouts.in(store.outbox(), Spot.CHAT).isShownWhole(run);
+        return MessageIndex.in(store.outbox(), Spot.CHAT).isShownWhole(run);
     }
 
     @Override

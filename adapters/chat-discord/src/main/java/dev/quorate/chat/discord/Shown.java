@@ -4,7 +4,7 @@ import dev.quorate.chat.discord.api.Spot;
 import dev.quorate.chat.discord.cards.Modals;
 import dev.quorate.chat.discord.hearing.Forms;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.mail.Whereabouts;
+import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
@@ -44,7 +44,7 @@ record Shown(Store store, Clock clock, Function<Progress, Url> via, Runnable col
     }
 
     private Optional<Card> card(String digest) {
-        return Whereabouts.in(store.outbox(), Spot.CHAT)
+        return MessageIndex.in(store.outbox(), Spot.CHAT)
                 .run(digest)
                 .map(run -> store.journal().entries(run))
                 .filter(entries -> !entries.isEmpty())

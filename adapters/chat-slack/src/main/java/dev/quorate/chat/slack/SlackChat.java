@@ -10,10 +10,10 @@ import dev.quorate.chat.slack.hearing.Hearing;
 import dev.quorate.chat.slack.hearing.Way;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.hearing.Reach;
-import dev.quorate.core.mail.PostedPlans;
-import dev.quorate.core.mail.Sending;
-import dev.quorate.core.mail.Whereabouts;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.PostedPlans;
+import dev.quorate.core.delivery.Sending;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -72,7 +72,7 @@ public final class SlackChat implements ChatPort.Mailed, AutoCloseable {
                 api.sdk(),
                 settings.botToken().secret(),
                 handler,
-                Whereabouts.in(store.outbox(), Spot.CHAT),
+                MessageIndex.in(store.outbox(), Spot.CHAT),
                 shown,
                 shown,
                 directory::changed,
@@ -87,13 +87,13 @@ public final class SlackChat implements ChatPort.Mailed, AutoCloseable {
     }
 
     /// How the way from Slack to us is; empty before the start.
-    public synchronized Optional<Reach> reach() {
+    public synchronized Optional<ConnectionState> reach() {
         return way.map(Way::reach);
     }
 
     @Override
     public Optional<String> trouble() {
-        return reach().filter(now -> !(now instanceof Reach.Ready)).map(Reach::text);
+        return reach().filter(now -> !(now instanceof ConnectionState.Ready)).map(ConnectionState::text);
     }
 
     @Override
@@ -118,7 +118,7 @@ public final class SlackChat implements ChatPort.Mailed, AutoCloseable {
 
     @Override
     public boolean showsWhole(RunId run) {
-        return Whereabouts.in(store.outbox(), Spot.CHAT).isShownWhole(run);
+        return MessageIndex.in(store.outbox(), Spot.CHAT).isShownWhole(run);
     }
 
     @Override

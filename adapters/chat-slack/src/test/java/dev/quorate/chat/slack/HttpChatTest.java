@@ -7,7 +7,7 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -43,7 +43,9 @@ final class HttpChatTest {
                 });
                 Waiting.until(
                         "ready",
-                        () -> chat.reach().filter(Reach.Ready.class::isInstance).isPresent());
+                        () -> chat.reach()
+                                .filter(ConnectionState.Ready.class::isInstance)
+                                .isPresent());
                 slack.deliverTo(URI.create("http://127.0.0.1:" + listen.getPort()), SECRET);
                 slack.person("U024BE7LH").mentions(CHANNEL, "help");
 

@@ -13,7 +13,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.mail.Samples;
+import dev.quorate.core.delivery.Samples;
 import dev.quorate.core.notice.Telling;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.Store;

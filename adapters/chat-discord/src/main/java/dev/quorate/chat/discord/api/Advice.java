@@ -1,37 +1,36 @@
 package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.Result;
 import java.util.function.Function;
 
 /// What Discord's answers mean for the sender, and what a person can do about a no.
 final class Advice {
     private Advice() {}
 
-    static <T> Outcome<T> of(Reply reply, Function<JsonNode, T> value) {
+    static <T> Result<T> of(Reply reply, Function<JsonNode, T> value) {
         return switch (reply) {
-            case Reply.Done(var body) -> new Outcome.Done<>(value.apply(body));
-            case Reply.Later(var pause) -> new Outcome.Later<>(pause);
-            case Reply.Unreached(var why) -> new Outcome.Unreached<>(why);
-            case Reply.Unknown(var why) -> new Outcome.Unknown<>(why);
+            case Reply.Done(var body) -> new Result.Done<>(value.apply(body));
+            case Reply.Later(var pause) -> new Result.Later<>(pause);
+            case Reply.Unreached(var why) -> new Result.Unreached<>(why);
+            case Reply.Unknown(var why) -> new Result.Unknown<>(why);
             case Reply.No no -> refused(no);
         };
     }
 
     /// The same of a call that is about one message only: another message may pass.
-    static <T> Outcome<T> ofMessage(Reply reply, Function<JsonNode, T> value) {
-        Outcome<T> outcome = of(reply, value);
-        return outcome instanceof Outcome.Refused<T>(var error, var whatToDo, var reach)
-                        && reach == Outcome.Reach.CHANNEL
-                ? new Outcome.Refused<>(error, whatToDo, Outcome.Reach.MESSAGE)
+    static <T> Result<T> ofMessage(Reply reply, Function<JsonNode, T> value) {
+        Result<T> outcome = of(reply, value);
+        return outcome instanceof Result.Refused<T>(var error, var whatToDo, var reach) && reach == Result.Reach.CHANNEL
+                ? new Result.Refused<>(error, whatToDo, Result.Reach.MESSAGE)
                 : outcome;
     }
 
-    private static <T> Outcome<T> refused(Reply.No no) {
+    private static <T> Result<T> refused(Reply.No no) {
         var error = error(no);
         return no.status() == 401 || isElsewhere(no)
-                ? new Outcome.Refused<>(error, whatToDo(no), Outcome.Reach.ACCOUNT)
-                : new Outcome.Refused<>(error, whatToDo(no), reach(no));
+                ? new Result.Refused<>(error, whatToDo(no), Result.Reach.ACCOUNT)
+                : new Result.Refused<>(error, whatToDo(no), reach(no));
     }
 
     /// Discord has a code for everything that it does not find, and words for every no: this is another server, or
@@ -44,14 +43,14 @@ final class Advice {
         return no.code() == 0 ? "HTTP " + no.status() : no.code() + " " + no.message();
     }
 
-    private static Outcome.Reach reach(Reply.No no) {
+    private static Result.Reach reach(Reply.No no) {
         return switch (no.code()) {
             case Codes.UNKNOWN_CHANNEL, Codes.MISSING_ACCESS, Codes.MISSING_PERMISSIONS, Codes.CANNOT_MESSAGE_USER ->
-                Outcome.Reach.CHANNEL;
-            case Codes.THREAD_LOCKED, Codes.THREAD_ARCHIVED, Codes.TOO_MANY_THREADS -> Outcome.Reach.THREAD;
+                Result.Reach.CHANNEL;
+            case Codes.THREAD_LOCKED, Codes.THREAD_ARCHIVED, Codes.TOO_MANY_THREADS -> Result.Reach.THREAD;
             case Codes.INVALID_FORM, Codes.AUTOMOD_MESSAGE, Codes.AUTOMOD_TITLE, Codes.HARMFUL_LINK ->
-                Outcome.Reach.MESSAGE;
-            default -> no.status() == 403 ? Outcome.Reach.UNCLEAR : Outcome.Reach.MESSAGE;
+                Result.Reach.MESSAGE;
+            default -> no.status() == 403 ? Result.Reach.UNCLEAR : Result.Reach.MESSAGE;
         };
     }
 

@@ -1,8 +1,8 @@
 package dev.quorate.chat.discord.api;
 
-import dev.quorate.core.mail.Dialect;
-import dev.quorate.core.mail.Limits;
-import dev.quorate.core.mail.Limits.Rate;
+import dev.quorate.core.delivery.Dialect;
+import dev.quorate.core.delivery.Limits;
+import dev.quorate.core.delivery.Limits.Rate;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.api;
 
-import dev.quorate.core.mail.Key;
+import dev.quorate.core.delivery.Key;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

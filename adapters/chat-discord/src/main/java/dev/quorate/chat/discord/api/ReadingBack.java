@@ -1,8 +1,8 @@
 package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.core.mail.Courier;
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class ReadingBack {
     }
 
     /// What belongs in a thread may stand in the channel, where no thread could be made.
-    Outcome<List<Courier.Ours>> since(String channel, Optional<String> thread, Instant since) {
+    Result<List<ChatClient.Ours>> since(String channel, Optional<String> thread, Instant since) {
         var me = self;
         if (me == null) {
             var asked = rest.call(Call.get("users/@me"));
@@ -36,7 +36,7 @@ final class ReadingBack {
             me = user.path("id").asText();
             self = me;
         }
-        var ours = new ArrayList<Courier.Ours>();
+        var ours = new ArrayList<ChatClient.Ours>();
         if (thread.isPresent()) {
             var reply = pages(thread.get(), thread, since, me, ours);
             if (!(reply instanceof Reply.Done) && !isClosed(reply)) {
@@ -44,7 +44,7 @@ final class ReadingBack {
             }
         }
         var reply = pages(channel, Optional.empty(), since, me, ours);
-        return reply instanceof Reply.Done ? new Outcome.Done<>(List.copyOf(ours)) : failed(reply);
+        return reply instanceof Reply.Done ? new Result.Done<>(List.copyOf(ours)) : failed(reply);
     }
 
     /// Nothing of ours is in a thread that was never made, or that we do not see.
@@ -52,11 +52,11 @@ final class ReadingBack {
         return reply instanceof Reply.No no && no.status() != 401;
     }
 
-    private static Outcome<List<Courier.Ours>> failed(Reply reply) {
+    private static Result<List<ChatClient.Ours>> failed(Reply reply) {
         return Advice.of(reply, _ -> List.of());
     }
 
-    private Reply pages(String channel, Optional<String> thread, Instant since, String me, List<Courier.Ours> ours) {
+    private Reply pages(String channel, Optional<String> thread, Instant since, String me, List<ChatClient.Ours> ours) {
         var after = snowflake(since);
         Reply reply = new Reply.Later(Duration.ZERO);
         for (var page = 0; page < PAGES; page++) {
@@ -80,9 +80,9 @@ final class ReadingBack {
         return reply;
     }
 
-    private static Courier.Ours ours(Optional<String> thread, JsonNode message) {
+    private static ChatClient.Ours ours(Optional<String> thread, JsonNode message) {
         var content = Payloads.text(message);
-        return new Courier.Ours(
+        return new ChatClient.Ours(
                 new MessageAt(thread, message.path("id").asText()).toString(),
                 KeyPrint.key(content),
                 message.path("attachments").isEmpty() ? List.of() : List.of(Payloads.title(content)));

@@ -1,8 +1,8 @@
 package dev.quorate.chat.discord.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.mail.Body;
-import dev.quorate.core.mail.Courier;
+import dev.quorate.core.delivery.Body;
+import dev.quorate.core.delivery.ChatClient;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class Uploading {
     private Uploading() {}
 
     /// Read while it is sent: several rooms may get a large file at a time, and memory has no room for them.
-    static RequestBody form(String channel, Courier.Upload file, Body from, List<Part> parts) {
+    static RequestBody form(String channel, ChatClient.Upload file, Body from, List<Part> parts) {
         var body = Payloads.file(channel, file.title(), file.comment());
         var form = new MultipartBody.Builder().setType(MultipartBody.FORM);
         form.addFormDataPart(
@@ -50,7 +50,7 @@ final class Uploading {
         return form.build();
     }
 
-    private static ObjectNode described(ObjectNode body, Courier.Upload file, List<Part> parts) {
+    private static ObjectNode described(ObjectNode body, ChatClient.Upload file, List<Part> parts) {
         var words = file.altText().isEmpty() ? file.title() : file.altText();
         var attachments = body.putArray("attachments");
         for (var at = 0; at < parts.size(); at++) {

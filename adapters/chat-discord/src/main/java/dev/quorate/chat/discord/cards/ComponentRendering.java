@@ -1,13 +1,13 @@
 package dev.quorate.chat.discord.cards;
 
+import dev.quorate.core.delivery.Rendered;
+import dev.quorate.core.delivery.Rendering;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.Heard;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.LateOutput;
 import dev.quorate.core.layout.Told;
 import dev.quorate.core.layout.WholePlan;
-import dev.quorate.core.mail.Rendered;
-import dev.quorate.core.mail.Rendering;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import java.util.List;

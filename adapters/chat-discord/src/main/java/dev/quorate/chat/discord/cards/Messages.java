@@ -1,9 +1,9 @@
 package dev.quorate.chat.discord.cards;
 
+import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Sheet;
-import dev.quorate.core.mail.Rendered;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

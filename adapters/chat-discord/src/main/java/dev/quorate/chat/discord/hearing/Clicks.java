@@ -4,9 +4,9 @@ import dev.quorate.chat.discord.api.MessageAt;
 import dev.quorate.chat.discord.api.Spot;
 import dev.quorate.chat.discord.cards.ButtonTag;
 import dev.quorate.chat.discord.cards.Modals;
-import dev.quorate.core.hearing.Typed;
-import dev.quorate.core.mail.Whereabouts;
-import dev.quorate.core.mail.Whereabouts.Posted;
+import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.MessageIndex.Posted;
+import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -36,7 +36,7 @@ final class Clicks {
 
     private static final Logger LOG = LoggerFactory.getLogger(Clicks.class);
 
-    private final Whereabouts whereabouts;
+    private final MessageIndex messageIndex;
     private final Forms forms;
     private final Set<String> guilds;
     private final MessageHandler handler;
@@ -44,13 +44,13 @@ final class Clicks {
     private final Clock clock;
 
     Clicks(
-            Whereabouts whereabouts,
+            MessageIndex messageIndex,
             Forms forms,
             Set<String> guilds,
             MessageHandler handler,
             Acknowledging answers,
             Clock clock) {
-        this.whereabouts = whereabouts;
+        this.messageIndex = messageIndex;
         this.forms = forms;
         this.guilds = guilds;
         this.handler = handler;
@@ -146,7 +146,7 @@ final class Clicks {
 
     private static String filled(ModalInteraction form, String input) {
         return Optional.ofNullable(form.getValue(input))
-                .map(value -> Typed.plain(value.getAsString()).strip())
+                .map(value -> TypedText.plain(value.getAsString()).strip())
                 .orElse("");
     }
 
@@ -161,7 +161,7 @@ final class Clicks {
     }
 
     private boolean stands(String digest, Origin.Room room, String message) {
-        return whereabouts
+        return messageIndex
                 .cardPressed(digest, clock)
                 .filter(card -> isThere(card, room, message))
                 .isPresent();

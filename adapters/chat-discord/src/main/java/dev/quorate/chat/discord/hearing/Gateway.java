@@ -5,9 +5,9 @@ import dev.quorate.chat.discord.api.Breaker;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.SessionStarts;
 import dev.quorate.chat.discord.api.Token;
-import dev.quorate.core.hearing.Asked;
-import dev.quorate.core.hearing.Patience;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.Asked;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.Retry;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -62,9 +62,9 @@ public final class Gateway implements AutoCloseable {
     private final Sessions sessions;
     private final EventListener reception;
     private final Clock clock;
-    private final Patience patience;
+    private final Retry patience;
     private final Thread supervisor = Thread.ofVirtual().name("discord-gateway").unstarted(this::supervise);
-    private volatile Reach reach = new Reach.Connecting("not started");
+    private volatile ConnectionState reach = new ConnectionState.Connecting("not started");
     private volatile boolean closed;
 
     /// The code with which the latest JDA ended, once it did. Each has its own: one that could not log in ends, too,
@@ -77,7 +77,7 @@ public final class Gateway implements AutoCloseable {
         this.reception = reception;
         this.clock = clock;
         sessions = new Sessions(address.gateway(), new IdentifyBudget(() -> SessionStarts.left(rest), clock), clock);
-        patience = new Patience("Discord", clock, now -> reach = now);
+        patience = new Retry("Discord", clock, now -> reach = now);
     }
 
     /// Returns at once: Discord may be away.
@@ -85,7 +85,7 @@ public final class Gateway implements AutoCloseable {
         supervisor.start();
     }
 
-    public Reach reach() {
+    public ConnectionState reach() {
         return reach;
     }
 
@@ -133,11 +133,11 @@ public final class Gateway implements AutoCloseable {
             var code = awaitEnd(session.get());
             var advice = Advice.about(code);
             if (advice.isPresent()) {
-                reach = new Reach.Refused(advice.get());
+                reach = new ConnectionState.Refused(advice.get());
                 LOG.error("Discord: {}", advice.get());
                 return;
             }
-            reach = new Reach.Connecting("the session ended with " + code);
+            reach = new ConnectionState.Connecting("the session ended with " + code);
             LOG.warn("Discord ended the session with {}; beginning another", code);
             var lived = clock.elapsed().minus(since);
             tries = lived.compareTo(SHORT_LIFE) >= 0 ? 0 : tries + 1;
@@ -195,7 +195,7 @@ public final class Gateway implements AutoCloseable {
             case SessionRecreateEvent _ -> connected("connected to the gateway, with a new session");
             case SessionResumeEvent _ -> connected("connected to the gateway, where it was left");
             case SessionDisconnectEvent _ -> {
-                reach = new Reach.Connecting("the connection was lost");
+                reach = new ConnectionState.Connecting("the connection was lost");
                 LOG.info("Discord: the connection was lost; connecting again");
             }
             case ShutdownEvent last -> {
@@ -206,7 +206,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void connected(String text) {
-        reach = new Reach.Ready(text);
+        reach = new ConnectionState.Ready(text);
         LOG.info("Discord: {}", text);
     }
 }

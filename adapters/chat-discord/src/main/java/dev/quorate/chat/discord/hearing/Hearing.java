@@ -4,7 +4,7 @@ import dev.quorate.chat.discord.api.Breaker;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.Tokens;
 import dev.quorate.core.command.Offer;
-import dev.quorate.core.mail.Whereabouts;
+import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
 import java.util.List;
@@ -19,7 +19,7 @@ public record Hearing(
         List<Offer> offers,
         Completion completion,
         MessageHandler handler,
-        Whereabouts whereabouts,
+        MessageIndex messageIndex,
         Forms forms,
         Tokens tokens,
         Clock clock) {
@@ -42,7 +42,7 @@ public record Hearing(
                         guilds,
                         new Messages(guilds, handler),
                         new Interactions(tree, completion, guilds, handler, answers),
-                        new Clicks(whereabouts, forms, guilds, handler, answers, clock)),
+                        new Clicks(messageIndex, forms, guilds, handler, answers, clock)),
                 clock);
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.hearing;
 
 import dev.quorate.chat.discord.api.Spot;
 import dev.quorate.core.command.Candidate;
-import dev.quorate.core.hearing.Typed;
+import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.layout.Inert;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -93,7 +93,7 @@ final class Interactions {
 
     private static Map<String, String> filled(CommandInteractionPayload command) {
         return command.getOptions().stream()
-                .collect(Collectors.toMap(OptionMapping::getName, option -> Typed.plain(option.getAsString())));
+                .collect(Collectors.toMap(OptionMapping::getName, option -> TypedText.plain(option.getAsString())));
     }
 
     /// Nothing is offered to who is not in a room of ours: the names of clusters and members are not for everybody.
@@ -115,7 +115,7 @@ final class Interactions {
         var cluster = Optional.ofNullable(typing.getOption("cluster")).map(OptionMapping::getAsString);
         return tree.field(typing.getFullCommandName(), typed.getName())
                 .map(field -> completion.fitting(
-                        field.kind(), Spot.CHAT + ":" + room.channel(), cluster, Typed.plain(typed.getValue())))
+                        field.kind(), Spot.CHAT + ":" + room.channel(), cluster, TypedText.plain(typed.getValue())))
                 .orElse(List.of());
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.chat.discord.hearing;
 
-import dev.quorate.core.hearing.Typed;
+import dev.quorate.core.delivery.TypedText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,6 +26,6 @@ final class Speech {
                         ? ":" + found.group(1) + ":"
                         : "/" + Matcher.quoteReplacement(found.group(2)));
         text = LINK.matcher(text).replaceAll("$1");
-        return Typed.unquoted(Typed.plain(text).strip());
+        return TypedText.unquoted(TypedText.plain(text).strip());
     }
 }

@@ -3,10 +3,10 @@ package dev.quorate.chat.discord.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.fake.FakeDiscord;
-import dev.quorate.core.mail.Courier.Ours;
-import dev.quorate.core.mail.Courier.Post;
-import dev.quorate.core.mail.Key;
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.ChatClient.Ours;
+import dev.quorate.core.delivery.ChatClient.Post;
+import dev.quorate.core.delivery.Key;
+import dev.quorate.core.delivery.Result;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ final class CourierFaultsTest {
     private final Random random = new Random(SEED);
     private FakeDiscord discord;
     private Rest rest;
-    private DiscordCourier courier;
+    private DiscordClient chatClient;
     private int unsure;
     private int restarts;
 
@@ -46,7 +46,7 @@ final class CourierFaultsTest {
 
     private void begin() {
         rest = new Rest(discord.apiUrl(), new Token(FakeDiscord.TOKEN), new Breaker(clock), clock);
-        courier = new DiscordCourier(rest, new Tokens(clock));
+        chatClient = new DiscordClient(rest, new Tokens(clock));
     }
 
     @AfterEach
@@ -85,13 +85,13 @@ final class CourierFaultsTest {
         var card = delivered(Optional.empty(), Texts.card("Waiting"), CARD);
         var late = Key.of(2);
         discord.faults().loseAnswers(1);
-        assertThat(posted(Optional.of(card), Texts.line("line 2"), late)).isNotInstanceOf(Outcome.Done.class);
+        assertThat(posted(Optional.of(card), Texts.line("line 2"), late)).isNotInstanceOf(Result.Done.class);
         for (var minute = 0; minute < 60; minute++) {
             discord.faults().outage(minute % 2 == 0);
             discord.faults().unreachable(minute % 2 == 1);
-            assertThat(posted(Optional.of(card), Texts.line("line 2"), late)).isNotInstanceOf(Outcome.Done.class);
-            assertThat(courier.readBack(ROOM, Optional.of(card), clock.now().minus(A_MINUTE)))
-                    .isNotInstanceOf(Outcome.Done.class);
+            assertThat(posted(Optional.of(card), Texts.line("line 2"), late)).isNotInstanceOf(Result.Done.class);
+            assertThat(chatClient.readBack(ROOM, Optional.of(card), clock.now().minus(A_MINUTE)))
+                    .isNotInstanceOf(Result.Done.class);
             clock.advance(A_MINUTE);
         }
         discord.faults().outage(false);
@@ -122,10 +122,10 @@ final class CourierFaultsTest {
         var since = clock.now().minus(A_MINUTE);
         for (var tries = 0; tries < 100; tries++) {
             var outcome = posted(thread, message, key);
-            if (outcome instanceof Outcome.Done<String>(var id)) {
+            if (outcome instanceof Result.Done<String>(var id)) {
                 return id;
             }
-            var standing = outcome instanceof Outcome.Unknown ? found(thread, key, since) : Optional.<String>empty();
+            var standing = outcome instanceof Result.Unknown ? found(thread, key, since) : Optional.<String>empty();
             if (standing.isPresent()) {
                 return standing.get();
             }
@@ -143,8 +143,8 @@ final class CourierFaultsTest {
             clock.advance(Duration.ofMinutes(10));
         }
         for (var tries = 0; tries < 100; tries++) {
-            var read = courier.readBack(ROOM, thread, since);
-            if (read instanceof Outcome.Done<List<Ours>>(var ours)) {
+            var read = chatClient.readBack(ROOM, thread, since);
+            if (read instanceof Result.Done<List<Ours>>(var ours)) {
                 return ours.stream()
                         .filter(one -> one.key().filter(key::isSameMessage).isPresent())
                         .map(Ours::id)
@@ -157,8 +157,8 @@ final class CourierFaultsTest {
 
     private void edited(String card, MessageCreateData message) {
         for (var tries = 0; tries < 100; tries++) {
-            var outcome = courier.update(ROOM, card, message);
-            if (outcome instanceof Outcome.Done) {
+            var outcome = chatClient.update(ROOM, card, message);
+            if (outcome instanceof Result.Done) {
                 return;
             }
             waits(outcome);
@@ -166,13 +166,13 @@ final class CourierFaultsTest {
         throw new AssertionError("not edited: " + card);
     }
 
-    private void waits(Outcome<?> outcome) {
-        assertThat(outcome).isNotInstanceOf(Outcome.Refused.class);
-        clock.advance(outcome instanceof Outcome.Later<?>(var pause) ? pause : BETWEEN);
+    private void waits(Result<?> outcome) {
+        assertThat(outcome).isNotInstanceOf(Result.Refused.class);
+        clock.advance(outcome instanceof Result.Later<?>(var pause) ? pause : BETWEEN);
     }
 
-    private Outcome<String> posted(Optional<String> thread, MessageCreateData message, Key key) {
-        return courier.post(new Post<>(ROOM, thread, false, message, key));
+    private Result<String> posted(Optional<String> thread, MessageCreateData message, Key key) {
+        return chatClient.post(new Post<>(ROOM, thread, false, message, key));
     }
 
     private List<String> lines(String thread) {

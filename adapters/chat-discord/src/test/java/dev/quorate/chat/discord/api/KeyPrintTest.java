@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.mail.Key;
+import dev.quorate.core.delivery.Key;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

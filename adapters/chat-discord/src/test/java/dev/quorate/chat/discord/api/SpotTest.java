@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.core.mail.Dialect.Asked;
+import dev.quorate.core.delivery.Dialect.Asked;
 import dev.quorate.core.run.Place;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

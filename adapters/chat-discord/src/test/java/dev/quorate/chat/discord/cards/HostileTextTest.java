@@ -3,10 +3,10 @@ package dev.quorate.chat.discord.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
+import dev.quorate.core.delivery.Rendering;
 import dev.quorate.core.layout.Heard;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
-import dev.quorate.core.mail.Rendering;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunState;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Person;
 import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +59,7 @@ final class GatewayTest {
         assertThat(listener.texts()).containsExactlyInAnyOrder("health", "members", "status");
         assertThat(discord.identifies()).isEqualTo(1);
         assertThat(discord.violations()).isEmpty();
-        assertThat(gateway.reach()).isInstanceOf(Reach.Ready.class);
+        assertThat(gateway.reach()).isInstanceOf(ConnectionState.Ready.class);
     }
 
     @Test
@@ -67,7 +67,7 @@ final class GatewayTest {
         start();
         discord.invalidateSessions(false);
         Waiting.until("another session", A_WHILE, () -> discord.identifies() == 2 && discord.connections() == 1);
-        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof Reach.Ready);
+        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
         alice.mentions(ROOM, "health");
 
         awaitHeard(1);
@@ -79,9 +79,9 @@ final class GatewayTest {
         discord.faults().outage(true);
         gateway.start();
         Waiting.until("a try", A_WHILE, () -> discord.calls() > 0);
-        assertThat(gateway.reach()).isInstanceOf(Reach.Connecting.class);
+        assertThat(gateway.reach()).isInstanceOf(ConnectionState.Connecting.class);
         discord.faults().outage(false);
-        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof Reach.Ready);
+        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -101,7 +101,7 @@ final class GatewayTest {
                 () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
         discord.faults().revokeToken(true);
         discord.cutSockets();
-        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof Reach.Refused);
+        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
 
         assertThat(discord.identifies()).isEqualTo(1);
     }
@@ -111,9 +111,9 @@ final class GatewayTest {
         start();
         discord.faults().outage(true);
         discord.cutSockets();
-        Waiting.until("the loss", A_WHILE, () -> gateway.reach() instanceof Reach.Connecting);
+        Waiting.until("the loss", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Connecting);
         discord.faults().outage(false);
-        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof Reach.Ready);
+        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
         assertThat(discord.identifies()).isEqualTo(1);
         assertThat(discord.resumes()).isEqualTo(1);
     }
@@ -122,7 +122,7 @@ final class GatewayTest {
     void a_token_that_is_not_good_is_said_once_with_what_to_do_and_not_tried_again() {
         gateway = listener.gateway(discord, new WallClock(), new Token("another.token.altogether"));
         gateway.start();
-        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof Reach.Refused);
+        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
         var calls = discord.calls();
 
         assertThat(gateway.reach().text()).contains("token-file").contains("developer portal");
@@ -136,7 +136,7 @@ final class GatewayTest {
         start();
         discord.faults().revokeToken(true);
         discord.cutSockets();
-        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof Reach.Refused);
+        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
         assertThat(gateway.reach().text()).contains("token-file");
     }
 
@@ -164,7 +164,7 @@ final class GatewayTest {
 
     private void start() {
         gateway.start();
-        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof Reach.Ready);
+        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
     }
 
     private void awaitHeard(int count) {

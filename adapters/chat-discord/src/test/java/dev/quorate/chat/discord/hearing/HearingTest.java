@@ -13,7 +13,7 @@ import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.command.Field;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -47,7 +47,7 @@ final class HearingTest {
         listener = new Listener();
         gateway = listener.gateway(discord, new WallClock());
         gateway.start();
-        Waiting.until("the gateway", () -> gateway.reach() instanceof Reach.Ready);
+        Waiting.until("the gateway", () -> gateway.reach() instanceof ConnectionState.Ready);
         Waiting.until("the commands", () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
     }
 

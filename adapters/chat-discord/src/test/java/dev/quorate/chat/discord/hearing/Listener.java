@@ -10,8 +10,8 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.Candidate;
 import dev.quorate.core.command.Grammar;
+import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.layout.ButtonId;
-import dev.quorate.core.mail.Whereabouts;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
@@ -35,7 +35,7 @@ import net.dv8tion.jda.api.modals.Modal;
 
 /// Everything that the way in is plugged into, remembering what it was told. It takes each delivery once, as the
 /// engine does.
-final class Listener implements MessageHandler, Whereabouts, Forms, Completion, AutoCloseable {
+final class Listener implements MessageHandler, MessageIndex, Forms, Completion, AutoCloseable {
     static final String DIGEST = "ab12".repeat(16);
 
     private record Named(String name, Phrase phrase, String summary) implements Runbook {

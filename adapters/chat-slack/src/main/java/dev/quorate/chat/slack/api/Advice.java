@@ -1,6 +1,6 @@
 package dev.quorate.chat.slack.api;
 
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.Result;
 import java.util.function.BooleanSupplier;
 
 /// What Slack's error words mean for us, and what a person can do about them.
@@ -11,7 +11,7 @@ final class Advice {
     /// A letter is given up only for what is known to be about that letter: whatever else keeps it back may pass.
     ///
     /// - `isServed`: whether Slack answers us at all; asked where the error does not tell
-    static <T> Outcome<T> of(String error, String method, BooleanSupplier isServed) {
+    static <T> Result<T> of(String error, String method, BooleanSupplier isServed) {
         return switch (error) {
             case "not_in_channel" -> channel(error, "Invite the bot: /invite it in that channel.");
             case "channel_not_found" ->
@@ -47,29 +47,29 @@ final class Advice {
                     "update_failed",
                     "http_413" -> message(error, "Slack does not take the message as it was laid out.");
             case "message_not_found", "thread_not_found" ->
-                new Outcome.Refused<>(error, "Somebody deleted the message it belongs to.", Outcome.Reach.THREAD);
+                new Result.Refused<>(error, "Somebody deleted the message it belongs to.", Result.Reach.THREAD);
             case "restricted_action_thread_locked", "cannot_reply_to_message" ->
-                new Outcome.Refused<>(error, "Nobody can reply there any more.", Outcome.Reach.THREAD);
+                new Result.Refused<>(error, "Nobody can reply there any more.", Result.Reach.THREAD);
             case "internal_error", "fatal_error", "service_unavailable", "request_timeout", "team_added_to_org" ->
-                new Outcome.Unknown<>(method + ": " + error);
+                new Result.Unknown<>(method + ": " + error);
             default ->
                 isServed.getAsBoolean()
-                        ? new Outcome.Refused<>(
-                                error, "See the errors of " + method + " on docs.slack.dev.", Outcome.Reach.UNCLEAR)
+                        ? new Result.Refused<>(
+                                error, "See the errors of " + method + " on docs.slack.dev.", Result.Reach.UNCLEAR)
                         : account(
                                 error, "Slack takes nothing from us, or a proxy on the way does not: `quorate check`.");
         };
     }
 
-    private static <T> Outcome<T> channel(String error, String whatToDo) {
-        return new Outcome.Refused<>(error, whatToDo, Outcome.Reach.CHANNEL);
+    private static <T> Result<T> channel(String error, String whatToDo) {
+        return new Result.Refused<>(error, whatToDo, Result.Reach.CHANNEL);
     }
 
-    private static <T> Outcome<T> account(String error, String whatToDo) {
-        return new Outcome.Refused<>(error, whatToDo, Outcome.Reach.ACCOUNT);
+    private static <T> Result<T> account(String error, String whatToDo) {
+        return new Result.Refused<>(error, whatToDo, Result.Reach.ACCOUNT);
     }
 
-    private static <T> Outcome<T> message(String error, String whatToDo) {
-        return new Outcome.Refused<>(error, whatToDo, Outcome.Reach.MESSAGE);
+    private static <T> Result<T> message(String error, String whatToDo) {
+        return new Result.Refused<>(error, whatToDo, Result.Reach.MESSAGE);
     }
 }

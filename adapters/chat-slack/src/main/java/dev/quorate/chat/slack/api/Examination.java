@@ -4,7 +4,7 @@ import com.slack.api.methods.MethodsClient;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.methods.response.auth.AuthTestResponse;
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.Result;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -170,7 +170,7 @@ public final class Examination {
 
     private static String advice(String error) {
         return Advice.<String>of(error, "what the bot does", () -> true)
-                        instanceof Outcome.Refused<String>(_, var whatToDo, _)
+                        instanceof Result.Refused<String>(_, var whatToDo, _)
                 ? whatToDo
                 : "try again in a minute";
     }

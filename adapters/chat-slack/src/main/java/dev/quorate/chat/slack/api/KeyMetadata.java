@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.api;
 
 import com.slack.api.model.Message;
-import dev.quorate.core.mail.Key;
+import dev.quorate.core.delivery.Key;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.quorate.chat.slack.api;
 import com.slack.api.methods.response.auth.AuthTestResponse;
 import com.slack.api.model.Message;
 import com.slack.api.model.ResponseMetadata;
-import dev.quorate.core.mail.Courier;
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.Result;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,33 +31,33 @@ final class ReadingBack {
         inChannels = Tier.three(clock);
     }
 
-    Outcome<List<Courier.Ours>> since(String channel, Optional<String> thread, Instant since) {
+    Result<List<ChatClient.Ours>> since(String channel, Optional<String> thread, Instant since) {
         var me = self;
         if (me != null) {
             return pages(me, channel, thread, since);
         }
-        Outcome<AuthTestResponse> asked = api.call(
+        Result<AuthTestResponse> asked = api.call(
                 "auth.test", (slack, token) -> slack.authTest(request -> request.token(token)), answer -> answer);
         return switch (asked) {
-            case Outcome.Done<AuthTestResponse>(var answer) -> {
+            case Result.Done<AuthTestResponse>(var answer) -> {
                 self = answer;
                 yield pages(answer, channel, thread, since);
             }
-            case Outcome.Later<AuthTestResponse>(var pause) -> new Outcome.Later<>(pause);
-            case Outcome.Unreached<AuthTestResponse>(var why) -> new Outcome.Unreached<>(why);
-            case Outcome.Unknown<AuthTestResponse>(var why) -> new Outcome.Unknown<>(why);
-            case Outcome.Refused<AuthTestResponse>(var error, var whatToDo, var reach) ->
-                new Outcome.Refused<>(error, whatToDo, reach);
+            case Result.Later<AuthTestResponse>(var pause) -> new Result.Later<>(pause);
+            case Result.Unreached<AuthTestResponse>(var why) -> new Result.Unreached<>(why);
+            case Result.Unknown<AuthTestResponse>(var why) -> new Result.Unknown<>(why);
+            case Result.Refused<AuthTestResponse>(var error, var whatToDo, var reach) ->
+                new Result.Refused<>(error, whatToDo, reach);
         };
     }
 
-    private Outcome<List<Courier.Ours>> pages(
+    private Result<List<ChatClient.Ours>> pages(
             AuthTestResponse me, String channel, Optional<String> thread, Instant since) {
-        var ours = new ArrayList<Courier.Ours>();
+        var ours = new ArrayList<ChatClient.Ours>();
         var cursor = "";
         for (var page = 0; page < PAGES; page++) {
             var outcome = inTurn(channel, thread, since, cursor);
-            if (!(outcome instanceof Outcome.Done<Page>(var read))) {
+            if (!(outcome instanceof Result.Done<Page>(var read))) {
                 return failed(outcome);
             }
             read.messages().stream()
@@ -66,27 +66,27 @@ final class ReadingBack {
                     .forEach(ours::add);
             cursor = read.next();
             if (cursor.isEmpty()) {
-                return new Outcome.Done<>(List.copyOf(ours));
+                return new Result.Done<>(List.copyOf(ours));
             }
         }
-        return new Outcome.Done<>(List.copyOf(ours));
+        return new Result.Done<>(List.copyOf(ours));
     }
 
     private record Page(List<Message> messages, String next) {}
 
     /// Slack counts pages, not readings.
-    private Outcome<Page> inTurn(String channel, Optional<String> thread, Instant since, String cursor) {
+    private Result<Page> inTurn(String channel, Optional<String> thread, Instant since, String cursor) {
         try {
             return (thread.isPresent() ? inThreads : inChannels).awaitTurn(FOR_A_TURN)
                     ? page(channel, thread, since, cursor)
-                    : new Outcome.Later<>(FOR_A_TURN);
+                    : new Result.Later<>(FOR_A_TURN);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Outcome.Unreached<>("we are going down");
+            return new Result.Unreached<>("we are going down");
         }
     }
 
-    private Outcome<Page> page(String channel, Optional<String> thread, Instant since, String cursor) {
+    private Result<Page> page(String channel, Optional<String> thread, Instant since, String cursor) {
         var oldest = since.getEpochSecond() + ".000000";
         var next = cursor.isEmpty() ? null : cursor;
         return thread.isPresent()
@@ -120,10 +120,10 @@ final class ReadingBack {
                 || (message.getUser() != null && Objects.equals(me.getUserId(), message.getUser()));
     }
 
-    private static Courier.Ours ours(Message message) {
+    private static ChatClient.Ours ours(Message message) {
         var key = Optional.ofNullable(message.getMetadata()).flatMap(KeyMetadata::key);
         var files = message.getFiles() == null ? List.<com.slack.api.model.File>of() : message.getFiles();
-        return new Courier.Ours(
+        return new ChatClient.Ours(
                 message.getTs(),
                 key,
                 files.stream()
@@ -132,14 +132,14 @@ final class ReadingBack {
                         .toList());
     }
 
-    private static Outcome<List<Courier.Ours>> failed(Outcome<Page> outcome) {
+    private static Result<List<ChatClient.Ours>> failed(Result<Page> outcome) {
         return switch (outcome) {
-            case Outcome.Done<Page> _ -> throw new IllegalStateException("it did not fail");
-            case Outcome.Later<Page>(var pause) -> new Outcome.Later<>(pause);
-            case Outcome.Unreached<Page>(var why) -> new Outcome.Unreached<>(why);
-            case Outcome.Unknown<Page>(var why) -> new Outcome.Unknown<>(why);
-            case Outcome.Refused<Page>(var error, var whatToDo, var reach) ->
-                new Outcome.Refused<>(error, whatToDo, reach);
+            case Result.Done<Page> _ -> throw new IllegalStateException("it did not fail");
+            case Result.Later<Page>(var pause) -> new Result.Later<>(pause);
+            case Result.Unreached<Page>(var why) -> new Result.Unreached<>(why);
+            case Result.Unknown<Page>(var why) -> new Result.Unknown<>(why);
+            case Result.Refused<Page>(var error, var whatToDo, var reach) ->
+                new Result.Refused<>(error, whatToDo, reach);
         };
     }
 }

@@ -2,9 +2,9 @@ package dev.quorate.chat.slack.api;
 
 import com.slack.api.methods.request.files.FilesCompleteUploadExternalRequest.FileDetails;
 import com.slack.api.methods.response.files.FilesGetUploadURLExternalResponse;
-import dev.quorate.core.mail.Body;
-import dev.quorate.core.mail.Courier;
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.Body;
+import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.Result;
 import java.io.IOException;
 import java.util.List;
 import okhttp3.MediaType;
@@ -29,7 +29,7 @@ final class Uploading {
         this.api = api;
     }
 
-    Outcome<String> upload(Courier.Upload file, Body body) {
+    Result<String> upload(ChatClient.Upload file, Body body) {
         var address = api.call(
                 "files.getUploadURLExternal",
                 (slack, token) -> slack.filesGetUploadURLExternal(request -> request.token(token)
@@ -38,17 +38,17 @@ final class Uploading {
                         .altTxt(file.altText().isEmpty() ? null : file.altText())),
                 answer -> answer);
         return switch (address) {
-            case Outcome.Done<FilesGetUploadURLExternalResponse>(var to) -> sent(file, to, body);
-            case Outcome.Later<FilesGetUploadURLExternalResponse>(var pause) -> new Outcome.Later<>(pause);
-            case Outcome.Unreached<FilesGetUploadURLExternalResponse>(var why) -> new Outcome.Unreached<>(why);
-            case Outcome.Unknown<FilesGetUploadURLExternalResponse>(var why) -> new Outcome.Unreached<>(why);
-            case Outcome.Refused<FilesGetUploadURLExternalResponse>(var error, var whatToDo, var reach) ->
-                new Outcome.Refused<>(error, whatToDo, reach);
+            case Result.Done<FilesGetUploadURLExternalResponse>(var to) -> sent(file, to, body);
+            case Result.Later<FilesGetUploadURLExternalResponse>(var pause) -> new Result.Later<>(pause);
+            case Result.Unreached<FilesGetUploadURLExternalResponse>(var why) -> new Result.Unreached<>(why);
+            case Result.Unknown<FilesGetUploadURLExternalResponse>(var why) -> new Result.Unreached<>(why);
+            case Result.Refused<FilesGetUploadURLExternalResponse>(var error, var whatToDo, var reach) ->
+                new Result.Refused<>(error, whatToDo, reach);
         };
     }
 
     /// The address is used as it was given. It is a secret of its own, and no token goes there.
-    private Outcome<String> sent(Courier.Upload file, FilesGetUploadURLExternalResponse to, Body body) {
+    private Result<String> sent(ChatClient.Upload file, FilesGetUploadURLExternalResponse to, Body body) {
         var request = new Request.Builder()
                 .url(to.getUploadUrl())
                 .post(streamed(body))
@@ -60,7 +60,7 @@ final class Uploading {
                     ? completed(file, to.getFileId())
                     : failed(answer.code(), answer.header("Retry-After"));
         } catch (IOException e) {
-            return new Outcome.Unreached<>("upload: " + e.getClass().getSimpleName());
+            return new Result.Unreached<>("upload: " + e.getClass().getSimpleName());
         }
     }
 
@@ -85,12 +85,12 @@ final class Uploading {
         };
     }
 
-    private Outcome<String> failed(int status, @org.jspecify.annotations.Nullable String retryAfter) {
-        Outcome<String> outcome = api.status("upload", status, retryAfter);
-        return outcome instanceof Outcome.Unknown<String>(var why) ? new Outcome.Unreached<>(why) : outcome;
+    private Result<String> failed(int status, @org.jspecify.annotations.Nullable String retryAfter) {
+        Result<String> outcome = api.status("upload", status, retryAfter);
+        return outcome instanceof Result.Unknown<String>(var why) ? new Result.Unreached<>(why) : outcome;
     }
 
-    private Outcome<String> completed(Courier.Upload file, String id) {
+    private Result<String> completed(ChatClient.Upload file, String id) {
         return api.call(
                 "files.completeUploadExternal",
                 (slack, token) -> slack.filesCompleteUploadExternal(request -> request.token(token)

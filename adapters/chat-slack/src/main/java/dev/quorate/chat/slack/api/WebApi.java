@@ -6,9 +6,9 @@ import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import dev.quorate.chat.slack.cards.BlockKit;
 import dev.quorate.chat.slack.cards.Message;
-import dev.quorate.core.mail.Body;
-import dev.quorate.core.mail.Courier;
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.Body;
+import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.Result;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Slack's Web API itself, over its synchronous client.
-public final class WebApi implements Courier<Message>, AutoCloseable {
+public final class WebApi implements ChatClient<Message>, AutoCloseable {
     private static final Duration UNTOLD = Duration.ofSeconds(30);
 
     private final SlackHttp slack;
@@ -37,7 +37,7 @@ public final class WebApi implements Courier<Message>, AutoCloseable {
     }
 
     @Override
-    public Outcome<String> post(Post<Message> post) {
+    public Result<String> post(Post<Message> post) {
         return call(
                 "chat.postMessage",
                 (slack, secret) -> slack.chatPostMessage(request -> request.token(secret)
@@ -55,7 +55,7 @@ public final class WebApi implements Courier<Message>, AutoCloseable {
     }
 
     @Override
-    public Outcome<String> update(String channel, String ts, Message message) {
+    public Result<String> update(String channel, String ts, Message message) {
         return call(
                 "chat.update",
                 (slack, secret) -> slack.chatUpdate(request -> request.token(secret)
@@ -69,7 +69,7 @@ public final class WebApi implements Courier<Message>, AutoCloseable {
     }
 
     @Override
-    public Outcome<Boolean> ephemeral(String channel, String user, Optional<String> thread, Message message) {
+    public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, Message message) {
         return call(
                 "chat.postEphemeral",
                 (slack, secret) -> slack.chatPostEphemeral(request -> request.token(secret)
@@ -84,12 +84,12 @@ public final class WebApi implements Courier<Message>, AutoCloseable {
     }
 
     @Override
-    public Outcome<String> upload(Upload file, Body body) {
+    public Result<String> upload(Upload file, Body body) {
         return uploading.upload(file, body);
     }
 
     @Override
-    public Outcome<List<Ours>> readBack(String channel, Optional<String> thread, Instant since) {
+    public Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since) {
         return readingBack.since(channel, thread, since);
     }
 
@@ -108,37 +108,37 @@ public final class WebApi implements Courier<Message>, AutoCloseable {
         A with(MethodsClient slack, String token) throws IOException, SlackApiException;
     }
 
-    <A extends SlackApiTextResponse, T> Outcome<T> call(String name, Method<A> method, Function<A, T> value) {
+    <A extends SlackApiTextResponse, T> Result<T> call(String name, Method<A> method, Function<A, T> value) {
         var left = pauses.left(name);
         if (left.isPositive()) {
-            return new Outcome.Later<>(left);
+            return new Result.Later<>(left);
         }
         var outcome = called(name, method, value);
-        if (outcome instanceof Outcome.Later<T>(var pause)) {
+        if (outcome instanceof Result.Later<T>(var pause)) {
             pauses.begin(name, pause);
         }
         return outcome;
     }
 
-    private <A extends SlackApiTextResponse, T> Outcome<T> called(String name, Method<A> method, Function<A, T> value) {
+    private <A extends SlackApiTextResponse, T> Result<T> called(String name, Method<A> method, Function<A, T> value) {
         try {
             var answer = method.with(slack.methods(), token.secret());
             if (answer.isOk()) {
-                return new Outcome.Done<>(value.apply(answer));
+                return new Result.Done<>(value.apply(answer));
             }
             return refused(name, String.valueOf(answer.getError()));
         } catch (SlackApiException e) {
             return status(name, e.getResponse().code(), e.getResponse().header("Retry-After"));
         } catch (SlackHttp.NeverLeft e) {
-            return new Outcome.Unreached<>(name + ": " + e.getMessage());
+            return new Result.Unreached<>(name + ": " + e.getMessage());
         } catch (IOException | RuntimeException e) {
-            return new Outcome.Unknown<>(name + ": " + e.getClass().getSimpleName());
+            return new Result.Unknown<>(name + ": " + e.getClass().getSimpleName());
         }
     }
 
-    private <T> Outcome<T> refused(String name, String error) {
+    private <T> Result<T> refused(String name, String error) {
         return error.equals("ratelimited") || error.equals("rate_limited")
-                ? new Outcome.Later<>(UNTOLD)
+                ? new Result.Later<>(UNTOLD)
                 : Advice.of(error, name, this::isServed);
     }
 
@@ -153,12 +153,12 @@ public final class WebApi implements Courier<Message>, AutoCloseable {
         }
     }
 
-    <T> Outcome<T> status(String name, int status, @org.jspecify.annotations.Nullable String retryAfter) {
+    <T> Result<T> status(String name, int status, @org.jspecify.annotations.Nullable String retryAfter) {
         if (status == 429) {
-            return new Outcome.Later<>(pause(retryAfter));
+            return new Result.Later<>(pause(retryAfter));
         }
         return status >= 500
-                ? new Outcome.Unknown<>(name + ": HTTP " + status)
+                ? new Result.Unknown<>(name + ": HTTP " + status)
                 : Advice.of("http_" + status, name, this::isServed);
     }
 

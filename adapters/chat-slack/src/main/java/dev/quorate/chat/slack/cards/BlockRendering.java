@@ -1,14 +1,14 @@
 package dev.quorate.chat.slack.cards;
 
 import com.slack.api.model.block.LayoutBlock;
+import dev.quorate.core.delivery.Rendered;
+import dev.quorate.core.delivery.Rendering;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.Heard;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.LateOutput;
 import dev.quorate.core.layout.Told;
 import dev.quorate.core.layout.WholePlan;
-import dev.quorate.core.mail.Rendered;
-import dev.quorate.core.mail.Rendering;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import java.util.ArrayList;

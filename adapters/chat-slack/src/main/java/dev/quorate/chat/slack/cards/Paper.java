@@ -8,10 +8,10 @@ import com.slack.api.model.block.composition.PlainTextObject;
 import com.slack.api.model.block.element.RichTextElement;
 import com.slack.api.model.block.element.RichTextPreformattedElement;
 import com.slack.api.model.block.element.RichTextSectionElement;
+import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.layout.Inert;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Sheet;
-import dev.quorate.core.mail.Rendered;
 import java.util.ArrayList;
 import java.util.List;
 

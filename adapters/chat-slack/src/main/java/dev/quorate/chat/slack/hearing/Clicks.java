@@ -4,9 +4,9 @@ import com.slack.api.app_backend.interactive_components.payload.BlockActionPaylo
 import com.slack.api.app_backend.views.payload.ViewSubmissionPayload;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.api.Spot;
+import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.MessageIndex.Posted;
 import dev.quorate.core.layout.ButtonId;
-import dev.quorate.core.mail.Whereabouts;
-import dev.quorate.core.mail.Whereabouts.Posted;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -26,7 +26,7 @@ final class Clicks {
                     + " type the command.";
 
     private final Self self;
-    private final Whereabouts whereabouts;
+    private final MessageIndex messageIndex;
     private final MessageHandler handler;
     private final Modals modals;
     private final Opening opening;
@@ -36,14 +36,14 @@ final class Clicks {
 
     Clicks(
             Self self,
-            Whereabouts whereabouts,
+            MessageIndex messageIndex,
             MessageHandler handler,
             Modals modals,
             Opening opening,
             Aside aside,
             Clock clock) {
         this.self = self;
-        this.whereabouts = whereabouts;
+        this.messageIndex = messageIndex;
         this.handler = handler;
         this.modals = modals;
         this.opening = opening;
@@ -153,7 +153,7 @@ final class Clicks {
 
     private boolean stands(Form form) {
         return DIGEST.matcher(form.digest()).matches()
-                && whereabouts
+                && messageIndex
                         .cardPressed(form.digest(), clock)
                         .filter(new Posted(form.channel(), form.card())::equals)
                         .isPresent();

@@ -2,7 +2,7 @@ package dev.quorate.chat.slack.hearing;
 
 import com.slack.api.model.view.View;
 import com.slack.api.model.view.ViewState;
-import dev.quorate.core.hearing.Typed;
+import dev.quorate.core.delivery.TypedText;
 import java.util.Optional;
 
 /// What a form is for and where its button stood, written into the form and read back from it.
@@ -39,7 +39,7 @@ record Form(String action, String digest, String channel, String card, String ro
                 .map(values -> values.get(block))
                 .flatMap(inputs -> inputs.values().stream().findFirst())
                 .map(ViewState.Value::getValue)
-                .map(value -> Typed.plain(value).strip())
+                .map(value -> TypedText.plain(value).strip())
                 .orElse("");
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.hearing;
 
 import com.slack.api.Slack;
-import dev.quorate.core.mail.Whereabouts;
+import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
 import java.net.InetSocketAddress;
@@ -19,7 +19,7 @@ public record Hearing(
         Slack slack,
         String botToken,
         MessageHandler handler,
-        Whereabouts whereabouts,
+        MessageIndex messageIndex,
         Modals modals,
         Aside aside,
         Consumer<String> changed,
@@ -46,8 +46,8 @@ public record Hearing(
                 new Reception(
                         self,
                         handler,
-                        new Messages(self, whereabouts, handler, new Outsiders(aside, clock), changed::accept),
-                        new Clicks(self, whereabouts, handler, modals, opening, aside, clock),
+                        new Messages(self, messageIndex, handler, new Outsiders(aside, clock), changed::accept),
+                        new Clicks(self, messageIndex, handler, modals, opening, aside, clock),
                         isAbsent));
     }
 }

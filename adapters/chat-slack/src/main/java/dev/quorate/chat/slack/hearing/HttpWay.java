@@ -1,7 +1,7 @@
 package dev.quorate.chat.slack.hearing;
 
-import dev.quorate.core.hearing.Patience;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.Retry;
 import dev.quorate.core.port.Clock;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -30,12 +30,12 @@ final class HttpWay implements Way {
 
     private final Greeting greeting;
     private final Function<Self, Intake> intakes;
-    private final Patience patience;
+    private final Retry patience;
     private final Requests requests;
     private final Server server = new Server(threads());
     private final ServerConnector connector;
     private final Thread introduction = Thread.ofVirtual().name("slack-http").unstarted(this::introduce);
-    private volatile Reach reach = new Reach.Connecting("not started");
+    private volatile ConnectionState reach = new ConnectionState.Connecting("not started");
 
     HttpWay(
             InetSocketAddress listen,
@@ -46,7 +46,7 @@ final class HttpWay implements Way {
             Duration connection) {
         this.greeting = greeting;
         this.intakes = intakes;
-        this.patience = new Patience("Slack", clock, now -> reach = now);
+        this.patience = new Retry("Slack", clock, now -> reach = now);
         this.requests = new Requests(signature);
         this.connector = connector(connection);
         connector.setHost(listen.getHostString());
@@ -81,7 +81,7 @@ final class HttpWay implements Way {
     private void introduce() {
         try {
             requests.open(intakes.apply(patience.untilAllowed(greeting::self)));
-            reach = new Reach.Ready("listening for Slack on port " + port());
+            reach = new ConnectionState.Ready("listening for Slack on port " + port());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -92,7 +92,7 @@ final class HttpWay implements Way {
     }
 
     @Override
-    public Reach reach() {
+    public ConnectionState reach() {
         return reach;
     }
 

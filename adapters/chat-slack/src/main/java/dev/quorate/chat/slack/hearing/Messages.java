@@ -2,7 +2,7 @@ package dev.quorate.chat.slack.hearing;
 
 import com.google.gson.JsonObject;
 import dev.quorate.chat.slack.api.Spot;
-import dev.quorate.core.mail.Whereabouts;
+import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
@@ -17,7 +17,7 @@ final class Messages {
     private static final Set<String> WRITTEN = Set.of("", "file_share", "thread_broadcast", "me_message");
 
     private final Self self;
-    private final Whereabouts whereabouts;
+    private final MessageIndex messageIndex;
     private final MessageHandler handler;
     private final Outsiders outsiders;
     private final Changes changes;
@@ -27,9 +27,9 @@ final class Messages {
         void changed(String user);
     }
 
-    Messages(Self self, Whereabouts whereabouts, MessageHandler handler, Outsiders outsiders, Changes changes) {
+    Messages(Self self, MessageIndex messageIndex, MessageHandler handler, Outsiders outsiders, Changes changes) {
         this.self = self;
-        this.whereabouts = whereabouts;
+        this.messageIndex = messageIndex;
         this.handler = handler;
         this.outsiders = outsiders;
         this.changes = changes;
@@ -104,7 +104,7 @@ final class Messages {
         }
         var mentions = Field.text(event, "text").contains("<@" + self.user());
         var root = Field.text(event, "thread_ts");
-        return !mentions && !root.isEmpty() && whereabouts.isOurs(Field.text(event, "channel"), root)
+        return !mentions && !root.isEmpty() && messageIndex.isOurs(Field.text(event, "channel"), root)
                 ? Optional.of(Manner.OVERHEARD)
                 : Optional.empty();
     }

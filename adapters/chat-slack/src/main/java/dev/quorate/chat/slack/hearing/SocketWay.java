@@ -1,8 +1,8 @@
 package dev.quorate.chat.slack.hearing;
 
 import com.slack.api.Slack;
-import dev.quorate.core.hearing.Patience;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.Retry;
 import dev.quorate.core.port.Clock;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -26,9 +26,9 @@ final class SocketWay implements Way {
     private final Greeting greeting;
     private final Function<Self, Intake> intakes;
     private final Clock clock;
-    private final Patience patience;
+    private final Retry patience;
     private final Thread supervisor = Thread.ofVirtual().name("slack-socket").unstarted(this::supervise);
-    private volatile Reach reach = new Reach.Connecting("not started");
+    private volatile ConnectionState reach = new ConnectionState.Connecting("not started");
     private volatile Optional<Session> current = Optional.empty();
     private volatile boolean closed;
 
@@ -38,7 +38,7 @@ final class SocketWay implements Way {
         this.greeting = greeting;
         this.intakes = intakes;
         this.clock = clock;
-        this.patience = new Patience("Slack", clock, now -> reach = now);
+        this.patience = new Retry("Slack", clock, now -> reach = now);
     }
 
     @Override
@@ -48,9 +48,10 @@ final class SocketWay implements Way {
 
     /// The socket that Slack wants replaced may end before there is another one.
     @Override
-    public Reach reach() {
-        return reach instanceof Reach.Ready && current.filter(Session::isOpen).isEmpty()
-                ? new Reach.Connecting("the socket was lost")
+    public ConnectionState reach() {
+        return reach instanceof ConnectionState.Ready
+                        && current.filter(Session::isOpen).isEmpty()
+                ? new ConnectionState.Connecting("the socket was lost")
                 : reach;
     }
 
@@ -87,7 +88,7 @@ final class SocketWay implements Way {
             var greeted = connected(address, intake);
             if (greeted.isPresent()) {
                 replaceBy(greeted);
-                reach = new Reach.Ready("connected by Socket Mode");
+                reach = new ConnectionState.Ready("connected by Socket Mode");
                 LOG.info("Slack: connected by Socket Mode");
                 await(greeted.get());
             }
@@ -101,7 +102,7 @@ final class SocketWay implements Way {
         if (session.isRefreshed()) {
             LOG.info("Slack asks for a new socket");
         } else {
-            reach = new Reach.Connecting("the socket was lost");
+            reach = new ConnectionState.Connecting("the socket was lost");
             replaceBy(Optional.empty());
             LOG.warn("Slack: the socket was lost; connecting again");
         }
@@ -118,7 +119,7 @@ final class SocketWay implements Way {
             LOG.warn("Slack handed out an address that is none");
         }
         if (current.isEmpty()) {
-            reach = new Reach.Connecting("the socket did not open");
+            reach = new ConnectionState.Connecting("the socket did not open");
         }
         return Optional.empty();
     }

@@ -1,6 +1,6 @@
 package dev.quorate.chat.slack.hearing;
 
-import dev.quorate.core.hearing.Typed;
+import dev.quorate.core.delivery.TypedText;
 
 /// Slack's form of a text, turned back into what the person typed. Links become their labels, so that
 /// `<http://10.0.1.2|10.0.1.2>` is an address again. Nothing that a reader cannot see is left: line breaks,
@@ -23,7 +23,7 @@ final class Speech {
             at = close + 1;
         }
         text.append(slackText, at, slackText.length());
-        return Typed.unquoted(Typed.plain(unescaped(text.toString())).strip());
+        return TypedText.unquoted(TypedText.plain(unescaped(text.toString())).strip());
     }
 
     /// What stands for `<@U1|name>`, `<#C1|name>`, `<!here>`, `<http://x|x>` when it was typed.

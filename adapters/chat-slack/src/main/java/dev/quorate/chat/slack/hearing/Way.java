@@ -1,13 +1,13 @@
 package dev.quorate.chat.slack.hearing;
 
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
 
 /// The way from Slack to us: Socket Mode or HTTP. It never gives up: what Slack refuses, an administrator may allow.
 public interface Way extends AutoCloseable {
     /// Returns at once, unless it listens itself: then when it listens.
     void start();
 
-    Reach reach();
+    ConnectionState reach();
 
     @Override
     void close();

@@ -14,10 +14,10 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import dev.quorate.chat.slack.cards.Message;
-import dev.quorate.core.mail.Body;
-import dev.quorate.core.mail.Courier;
-import dev.quorate.core.mail.Key;
-import dev.quorate.core.mail.Outcome;
+import dev.quorate.core.delivery.Body;
+import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.Key;
+import dev.quorate.core.delivery.Result;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class WebApiTest {
-    private static final Courier.Post<Message> POST = new Courier.Post<>(
+    private static final ChatClient.Post<Message> POST = new ChatClient.Post<>(
             "C024BE91L",
             Optional.of("1712345678.000100"),
             true,
@@ -60,7 +60,7 @@ final class WebApiTest {
     @Test
     void a_post_names_its_place_carries_our_key_and_lets_slack_read_nothing_into_it() {
         answers("chat.postMessage", okJson("{\"ok\":true,\"ts\":\"1712345679.000200\"}"));
-        assertThat(api.post(POST)).isEqualTo(new Outcome.Done<>("1712345679.000200"));
+        assertThat(api.post(POST)).isEqualTo(new Result.Done<>("1712345679.000200"));
         server.verify(postRequestedFor(urlEqualTo("/api/chat.postMessage"))
                 .withHeader("Authorization", equalTo("Bearer the-token")));
         assertThat(sent())
@@ -72,7 +72,7 @@ final class WebApiTest {
     @Test
     void too_fast_is_later_by_as_much_as_slack_says() {
         answers("chat.postMessage", aResponse().withStatus(429).withHeader("Retry-After", "7"));
-        assertThat(api.post(POST)).isEqualTo(new Outcome.Later<>(Duration.ofSeconds(7)));
+        assertThat(api.post(POST)).isEqualTo(new Result.Later<>(Duration.ofSeconds(7)));
     }
 
     /// Thirty channels, each at its own pace, and Slack counts them together.
@@ -80,14 +80,14 @@ final class WebApiTest {
     void what_was_too_fast_in_one_channel_is_not_called_from_any_before_its_time() {
         answers("chat.postMessage", aResponse().withStatus(429).withHeader("Retry-After", "7"));
         api.post(POST);
-        var elsewhere = new Courier.Post<>("C024BE91M", Optional.empty(), false, POST.message(), Key.of(13));
+        var elsewhere = new ChatClient.Post<>("C024BE91M", Optional.empty(), false, POST.message(), Key.of(13));
         clock.advance(Duration.ofSeconds(3));
-        assertThat(api.post(elsewhere)).isEqualTo(new Outcome.Later<>(Duration.ofSeconds(4)));
+        assertThat(api.post(elsewhere)).isEqualTo(new Result.Later<>(Duration.ofSeconds(4)));
         server.verify(1, postRequestedFor(urlEqualTo("/api/chat.postMessage")));
 
         clock.advance(Duration.ofSeconds(4));
         answers("chat.postMessage", okJson("{\"ok\":true,\"ts\":\"1712345679.000200\"}"));
-        assertThat(api.post(elsewhere)).isEqualTo(new Outcome.Done<>("1712345679.000200"));
+        assertThat(api.post(elsewhere)).isEqualTo(new Result.Done<>("1712345679.000200"));
     }
 
     /// 25 of them were counted as one call.
@@ -108,7 +108,7 @@ final class WebApiTest {
     @Test
     void too_fast_in_a_body_is_later_too() {
         answers("chat.postMessage", okJson("{\"ok\":false,\"error\":\"ratelimited\"}"));
-        assertThat(api.post(POST)).isEqualTo(new Outcome.Later<>(Duration.ofSeconds(30)));
+        assertThat(api.post(POST)).isEqualTo(new Result.Later<>(Duration.ofSeconds(30)));
     }
 
     @ParameterizedTest
@@ -127,10 +127,10 @@ final class WebApiTest {
         "access_denied, UNCLEAR",
         "something_new, UNCLEAR"
     })
-    void a_no_says_what_it_is_about_and_what_to_do(String error, Outcome.Reach reach) {
+    void a_no_says_what_it_is_about_and_what_to_do(String error, Result.Reach reach) {
         answers("auth.test", okJson("{\"ok\":true}"));
         answers("chat.postMessage", okJson("{\"ok\":false,\"error\":\"" + error + "\"}"));
-        assertThat(api.post(POST)).isInstanceOfSatisfying(Outcome.Refused.class, no -> {
+        assertThat(api.post(POST)).isInstanceOfSatisfying(Result.Refused.class, no -> {
             assertThat(no.error()).isEqualTo(error);
             assertThat(no.reach()).isEqualTo(reach);
             assertThat(no.whatToDo()).isNotBlank();
@@ -144,7 +144,7 @@ final class WebApiTest {
         server.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(status)));
         assertThat(api.post(POST))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class, no -> assertThat(no.reach()).isEqualTo(Outcome.Reach.ACCOUNT));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.ACCOUNT));
     }
 
     @Test
@@ -152,7 +152,7 @@ final class WebApiTest {
         server.stubFor(post(anyUrl()).willReturn(okJson("{\"ok\":false,\"error\":\"something_new\"}")));
         assertThat(api.post(POST))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class, no -> assertThat(no.reach()).isEqualTo(Outcome.Reach.ACCOUNT));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.ACCOUNT));
     }
 
     /// The channel's other letters waited for it for an hour.
@@ -162,30 +162,30 @@ final class WebApiTest {
         answers("chat.postMessage", aResponse().withStatus(403));
         assertThat(api.post(POST))
                 .isInstanceOfSatisfying(
-                        Outcome.Refused.class, no -> assertThat(no.reach()).isEqualTo(Outcome.Reach.UNCLEAR));
+                        Result.Refused.class, no -> assertThat(no.reach()).isEqualTo(Result.Reach.UNCLEAR));
     }
 
     @Test
     void a_server_that_breaks_leaves_it_unknown() {
         answers("chat.postMessage", aResponse().withStatus(503));
-        assertThat(api.post(POST)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(api.post(POST)).isInstanceOf(Result.Unknown.class);
         answers("chat.postMessage", aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER));
-        assertThat(api.post(POST)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(api.post(POST)).isInstanceOf(Result.Unknown.class);
         answers("chat.postMessage", okJson("{\"ok\":"));
-        assertThat(api.post(POST)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(api.post(POST)).isInstanceOf(Result.Unknown.class);
     }
 
     @Test
     void a_call_that_breaks_off_is_made_once() {
         answers("chat.postMessage", aResponse().withFault(Fault.EMPTY_RESPONSE));
-        assertThat(api.post(POST)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(api.post(POST)).isInstanceOf(Result.Unknown.class);
         server.verify(1, postRequestedFor(urlEqualTo("/api/chat.postMessage")));
     }
 
     @Test
     void a_server_that_is_not_there_was_not_reached() {
         server.stop();
-        assertThat(api.post(POST)).isInstanceOf(Outcome.Unreached.class);
+        assertThat(api.post(POST)).isInstanceOf(Result.Unreached.class);
     }
 
     @Test
@@ -196,8 +196,8 @@ final class WebApiTest {
                         + "/elsewhere/1\",\"file_id\":\"F1\"}"));
         server.stubFor(post(urlEqualTo("/elsewhere/1")).willReturn(aResponse().withStatus(200)));
         answers("files.completeUploadExternal", okJson("{\"ok\":true}"));
-        var file = new Courier.Upload("C024BE91L", Optional.of("1.2"), "a.log", "A log (from 7)", "", "");
-        assertThat(api.upload(file, Body.of("lines\n"))).isEqualTo(new Outcome.Done<>("F1"));
+        var file = new ChatClient.Upload("C024BE91L", Optional.of("1.2"), "a.log", "A log (from 7)", "", "");
+        assertThat(api.upload(file, Body.of("lines\n"))).isEqualTo(new Result.Done<>("F1"));
         server.verify(postRequestedFor(urlEqualTo("/elsewhere/1"))
                 .withoutHeader("Authorization")
                 .withRequestBody(equalTo("lines\n")));
@@ -211,8 +211,8 @@ final class WebApiTest {
                 okJson("{\"ok\":true,\"upload_url\":\"http://127.0.0.1:" + server.port()
                         + "/elsewhere/1\",\"file_id\":\"F1\"}"));
         server.stubFor(post(urlEqualTo("/elsewhere/1")).willReturn(aResponse().withStatus(502)));
-        var file = new Courier.Upload("C024BE91L", Optional.empty(), "a.log", "A log", "", "");
-        assertThat(api.upload(file, Body.of(new byte[] {1}))).isInstanceOf(Outcome.Unreached.class);
+        var file = new ChatClient.Upload("C024BE91L", Optional.empty(), "a.log", "A log", "", "");
+        assertThat(api.upload(file, Body.of(new byte[] {1}))).isInstanceOf(Result.Unreached.class);
     }
 
     @Test
@@ -227,9 +227,9 @@ final class WebApiTest {
                 okJson("{\"ok\":true,\"messages\":[" + ours + "," + forged + "," + file + "]}"));
         var read = api.readBack("C024BE91L", Optional.of("1.0"), Instant.ofEpochSecond(1_712_345_678));
         assertThat(read)
-                .isEqualTo(new Outcome.Done<>(List.of(
-                        new Courier.Ours("1.1", Optional.of(new Key(12, List.of(15L), "")), List.of()),
-                        new Courier.Ours("1.2", Optional.empty(), List.of("A log (from 7)")))));
+                .isEqualTo(new Result.Done<>(List.of(
+                        new ChatClient.Ours("1.1", Optional.of(new Key(12, List.of(15L), "")), List.of()),
+                        new ChatClient.Ours("1.2", Optional.empty(), List.of("A log (from 7)")))));
         assertThat(sent()).contains("oldest=1712345678.000000", "include_all_metadata=1");
     }
 

@@ -3,9 +3,9 @@ package dev.quorate.chat.slack.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
+import dev.quorate.core.delivery.Rendering;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
-import dev.quorate.core.mail.Rendering;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunState;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.WholePlan;
-import dev.quorate.core.mail.Rendered;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;

@@ -8,7 +8,7 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.ConnectionState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ final class HttpWayTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         new Signature(SECRET, new WallClock()));
         way.start();
-        Waiting.until("ready", () -> way.reach() instanceof Reach.Ready);
+        Waiting.until("ready", () -> way.reach() instanceof ConnectionState.Ready);
         slack.deliverTo(address(""), SECRET);
     }
 

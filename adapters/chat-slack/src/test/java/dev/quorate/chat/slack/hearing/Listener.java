@@ -9,7 +9,7 @@ import com.slack.api.model.view.View;
 import com.slack.api.model.view.Views;
 import dev.quorate.chat.slack.api.Spot;
 import dev.quorate.chat.slack.fake.FakeSlack;
-import dev.quorate.core.mail.Whereabouts;
+import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Everything that the way in is plugged into, remembering what it was told.
-final class Listener implements MessageHandler, Whereabouts, Modals, Aside {
+final class Listener implements MessageHandler, MessageIndex, Modals, Aside {
     static final String DIGEST = "ab12".repeat(16);
     static final String STATED = "cd34".repeat(16);
 

@@ -14,8 +14,8 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
-import dev.quorate.core.hearing.Asked;
-import dev.quorate.core.hearing.Reach;
+import dev.quorate.core.delivery.Asked;
+import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -303,7 +303,7 @@ final class SocketWayTest {
     void an_outage_and_429s_are_sat_out() {
         slack.faults().outage(true);
         slack.cutSockets();
-        Waiting.until("the loss", () -> way.reach() instanceof Reach.Connecting);
+        Waiting.until("the loss", () -> way.reach() instanceof ConnectionState.Connecting);
         slack.faults().slowDown(2, 1);
         slack.faults().outage(false);
 
@@ -379,7 +379,7 @@ final class SocketWayTest {
         slack.faults().revoke(FakeSlack.APP_TOKEN);
         slack.cutSockets();
 
-        Waiting.until("the refusal", () -> way.reach() instanceof Reach.Refused);
+        Waiting.until("the refusal", () -> way.reach() instanceof ConnectionState.Refused);
         assertThat(way.reach().text()).contains("apps.connections.open", "invalid_auth", "app-token-file");
     }
 
@@ -392,7 +392,7 @@ final class SocketWayTest {
         awaitReady();
         slack.faults().revoke(FakeSlack.APP_TOKEN);
         slack.cutSockets();
-        Waiting.until("the refusal", () -> way.reach() instanceof Reach.Refused);
+        Waiting.until("the refusal", () -> way.reach() instanceof ConnectionState.Refused);
 
         slack.faults().restore(FakeSlack.APP_TOKEN);
         awaitReady();
@@ -404,7 +404,7 @@ final class SocketWayTest {
         slack.refreshSockets();
         Waiting.until("the next socket", () -> slack.openSockets() == 2);
         slack.cutSockets();
-        Waiting.until("the loss", () -> way.reach() instanceof Reach.Connecting);
+        Waiting.until("the loss", () -> way.reach() instanceof ConnectionState.Connecting);
 
         slack.faults().mute(false);
         awaitReady();
@@ -492,7 +492,7 @@ final class SocketWayTest {
     }
 
     private void awaitReady() {
-        Waiting.until("ready", () -> way.reach() instanceof Reach.Ready);
+        Waiting.until("ready", () -> way.reach() instanceof ConnectionState.Ready);
     }
 
     private void assertNothingForbidden() {

@@ -1,0 +1,162 @@
+package dev.quorate.chat.discord.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.quorate.core.delivery.Body;
+import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.Result;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import net.dv8tion.jda.api.utils.messages.MessageCreateData;
+
+/// Tells people something in Discord, with the bot's token: an interaction's is good for 15 minutes, and a run may
+/// be longer. The ids of messages are those of MessageAt.
+public final class DiscordClient implements ChatClient<MessageCreateData> {
+    private static final String MESSAGES = "channels/{}/messages";
+    private static final int MOST = 1_000;
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final Rest rest;
+    private final Tokens tokens;
+    private final RunThreads threads;
+    private final ReadingBack readingBack;
+
+    /// The nonces of whispers that went out aloud and of which nobody knows whether they stand there.
+    private final Cache<String, String> unsettled =
+            Caffeine.newBuilder().maximumSize(MOST).build();
+
+    public DiscordClient(Rest rest, Tokens tokens) {
+        this.rest = rest;
+        this.tokens = tokens;
+        threads = new RunThreads(rest);
+        readingBack = new ReadingBack(rest);
+    }
+
+    /// A thread is shown below its message anyway: there is nothing to broadcast.
+    @Override
+    public Result<String> post(Post<MessageCreateData> post) {
+        var said = threads.say(
+                post.channel(),
+                post.thread(),
+                where -> rest.call(Call.post(MESSAGES, Payloads.post(where, post.message(), post.key()), where)));
+        return at(narrowed(Advice.of(said.reply(), DiscordClient::id)), said);
+    }
+
+    /// One message that a proxy does not let pass is not about everything: it must not hold up the others for ever.
+    private <T> Result<T> narrowed(Result<T> outcome) {
+        return outcome instanceof Result.Refused<T>(var error, var whatToDo, var reach)
+                        && reach == Result.Reach.ACCOUNT
+                        && rest.call(Call.get("users/@me")) instanceof Reply.Done
+                ? new Result.Refused<>(error, whatToDo, Result.Reach.UNCLEAR)
+                : outcome;
+    }
+
+    @Override
+    public Result<String> update(String channel, String id, MessageCreateData message) {
+        var at = MessageAt.of(id);
+        var body = Payloads.edit(message);
+        var edited =
+                threads.edit(at.in(channel), where -> rest.call(Call.patch(MESSAGES + "/{}", body, where, at.id())));
+        return isGone(edited) ? Advice.ofMessage(edited, _ -> id) : narrowed(Advice.of(edited, _ -> id));
+    }
+
+    private static boolean isGone(Reply reply) {
+        return reply instanceof Reply.No no && no.isAny(Codes.UNKNOWN_CHANNEL, Codes.UNKNOWN_MESSAGE);
+    }
+
+    /// By the newest interaction of that person in that channel; where there was none of late, aloud and silently.
+    @Override
+    public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, MessageCreateData message) {
+        var pass = tokens.newest(channel, user);
+        if (pass.isPresent()) {
+            var reply = rest.call(whisper(pass.get(), message));
+            if (!(reply instanceof Reply.No)) {
+                return Advice.of(reply, _ -> true);
+            }
+            tokens.forget(channel, user, pass.get());
+        }
+        return aloud(channel, user, thread, message);
+    }
+
+    private static Call whisper(Tokens.Pass pass, MessageCreateData message) {
+        var body = Payloads.whisper(message);
+        return Call.post(
+                        "webhooks/{}/{}", body, pass.application(), pass.token().secret())
+                .open();
+    }
+
+    private Result<Boolean> aloud(String channel, String user, Optional<String> thread, MessageCreateData message) {
+        var name = channel + " " + user + " " + message.toData();
+        var nonce = unsettled.get(name, _ -> KeyPrint.nonce(UUID.randomUUID().toString()));
+        var said = threads.say(
+                channel, thread, where -> rest.call(Call.post(MESSAGES, Payloads.aloud(message, nonce), where)));
+        if (!(said.reply() instanceof Reply.Unknown)) {
+            unsettled.invalidate(name);
+        }
+        return narrowed(Advice.of(said.reply(), _ -> true));
+    }
+
+    /// A no to a file is about that file: other messages may pass.
+    @Override
+    public Result<String> upload(Upload file, Body body) {
+        if (body.length() > Uploading.LARGEST) {
+            return new Result.Refused<>(
+                    "the file has " + body.length() + " bytes", "It is in the record.", Result.Reach.MESSAGE);
+        }
+        try {
+            return upload(file, body, Uploading.parts(file.fileName(), body));
+        } catch (IOException e) {
+            return new Result.Unreached<>("the file cannot be read: " + e.getMessage());
+        }
+    }
+
+    private Result<String> upload(Upload file, Body body, List<Uploading.Part> parts) {
+        var said = threads.say(
+                file.channel(),
+                file.thread(),
+                where -> rest.call(
+                        Call.post(MESSAGES, Payloads.object(), where).with(Uploading.form(where, file, body, parts))));
+        return at(narrowed(Advice.ofMessage(said.reply(), DiscordClient::id)), said);
+    }
+
+    @Override
+    public Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since) {
+        return readingBack.since(channel, thread, since);
+    }
+
+    /// An embed does not count: Discord does not show embeds to everybody. Earlier versions posted their cards as such.
+    @Override
+    public Result<Boolean> stand(String channel, Optional<String> thread, List<String> ids) {
+        for (var id : ids) {
+            var at = MessageAt.of(id);
+            var found = rest.call(Call.get(MESSAGES + "/{}", at.in(channel), at.id()), PATIENCE);
+            if (isGone(found)) {
+                return new Result.Done<>(false);
+            }
+            var stands = Advice.of(found, message -> message.path("embeds").isEmpty());
+            if (!stands.equals(new Result.Done<>(true))) {
+                return stands;
+            }
+        }
+        return new Result.Done<>(true);
+    }
+
+    private static String id(JsonNode message) {
+        return message.path("id").asText();
+    }
+
+    /// It stands where the answer says, though nobody could tell where.
+    private static Result<String> at(Result<String> outcome, RunThreads.Said said) {
+        if (!(outcome instanceof Result.Done<String>(var id))) {
+            return outcome;
+        }
+        return Spot.isId(id)
+                ? new Result.Done<>(new MessageAt(said.thread(), id).toString())
+                : new Result.Unknown<>("Discord did not tell the id of the message");
+    }
+}

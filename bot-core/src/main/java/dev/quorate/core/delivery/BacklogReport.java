@@ -1,0 +1,125 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.delivery.Sender.Stands;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What came to a channel too late to be news, and the one report about it when all of it is there. It is
+/// remembered with every late letter, so that a restart in between forgets nothing.
+final class BacklogReport<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(BacklogReport.class);
+    static final Duration LATE = Duration.ofMinutes(3);
+    private static final Duration BEHIND = Duration.ofSeconds(1);
+    private static final DateTimeFormatter CLOCK =
+            DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /// - `thread`: where all of it came; `-` when that is several threads, or none
+    private record Gap(Instant from, Instant to, long lines, long letter, String thread) {
+        String memo() {
+            return from + " " + to + " " + lines + " " + letter + " " + thread;
+        }
+
+        static Optional<Gap> of(String memo) {
+            var part = memo.split(" ", -1);
+            return part.length == 5
+                    ? Optional.of(new Gap(
+                            Instant.parse(part[0]),
+                            Instant.parse(part[1]),
+                            Long.parseLong(part[2]),
+                            Long.parseLong(part[3]),
+                            part[4]))
+                    : Optional.empty();
+        }
+    }
+
+    private final Sender<M> sender;
+    private final Threads threads;
+    private final Rendering<M> rendering;
+    private final String chat;
+    private Optional<Gap> gap;
+
+    BacklogReport(Sender<M> sender, Threads threads, DeliveryContext<M> context) {
+        this.sender = sender;
+        this.threads = threads;
+        rendering = context.rendering();
+        chat = context.dialect().name();
+        gap = context.outbox().memo(context.dialect().chat(), key()).flatMap(Gap::of);
+    }
+
+    /// Whether this has waited for others before it.
+    boolean isBehind(Instant written) {
+        return sender.wall().isAfter(written.plus(BEHIND));
+    }
+
+    boolean isLate(Instant written) {
+        return sender.wall().isAfter(written.plus(LATE));
+    }
+
+    /// Counts what was written at that time and is told now; what to remember with it.
+    Map<String, String> count(Instant written, long letter, long lines, Optional<String> thread) {
+        if (!isLate(written)) {
+            return Map.of();
+        }
+        var here = thread.orElse("-");
+        gap = Optional.of(gap.map(known -> new Gap(
+                        written.isBefore(known.from()) ? written : known.from(),
+                        known.to(),
+                        known.lines() + lines,
+                        letter,
+                        known.thread().equals(here) ? here : "-"))
+                .orElse(new Gap(written, sender.wall(), lines, letter, here)));
+        return Map.of(key(), gap.get().memo());
+    }
+
+    /// When the report can be made, the rest being told; NEVER if there is nothing to report.
+    Instant turn() {
+        if (gap.isEmpty()) {
+            return Turn.NEVER;
+        }
+        var now = gap.get();
+        var thread = now.thread().equals("-") ? Optional.<String>empty() : Optional.of(now.thread());
+        return switch (sender.post(
+                thread, false, () -> rendering.words(words(now)), Key.of(now.letter(), "gap"), now.from())) {
+            case Go.Got<Stands> _ -> done();
+            case Go.NotYet<Stands>(var until) -> until;
+            case Go.Never<Stands>(var no) -> {
+                LOG.error("no report of what came late to {}: {}", sender.channel(), no.error());
+                yield done();
+            }
+        };
+    }
+
+    private Instant done() {
+        threads.delivered(List.of(), Map.of(key(), ""));
+        gap = Optional.empty();
+        return sender.now();
+    }
+
+    private String words(Gap gap) {
+        var outage = sender.lastOutage()
+                .filter(known ->
+                        !known.to().isBefore(gap.from()) && !known.from().isAfter(gap.to()));
+        var lines = gap.lines() == 1 ? "1 line above was" : gap.lines() + " lines above were";
+        return outage.isPresent()
+                ? "I could not reach " + chat + " from " + clock(outage.get().from()) + " to "
+                        + clock(outage.get().to()) + " UTC; " + lines + " late."
+                : "I could not tell " + chat + " from " + clock(gap.from()) + " to " + clock(gap.to()) + " UTC; "
+                        + lines + " late.";
+    }
+
+    private static String clock(Instant at) {
+        return CLOCK.format(at);
+    }
+
+    private String key() {
+        return "late/" + sender.channel();
+    }
+}

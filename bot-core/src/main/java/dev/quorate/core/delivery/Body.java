@@ -1,0 +1,33 @@
+package dev.quorate.core.delivery;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/// What is in a file on its way to a chat. It may be longer than memory, and is read anew at each try.
+public interface Body {
+    /// In bytes.
+    long length();
+
+    /// From the beginning, exactly that many bytes.
+    InputStream open() throws IOException;
+
+    static Body of(byte[] bytes) {
+        return new Body() {
+            @Override
+            public long length() {
+                return bytes.length;
+            }
+
+            @Override
+            public InputStream open() {
+                return new ByteArrayInputStream(bytes);
+            }
+        };
+    }
+
+    static Body of(String text) {
+        return of(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,273 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.delivery.Dialect.Asked;
+import dev.quorate.core.delivery.Sender.Stands;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The cards of a channel: each is posted once, and edited to what is true now. Of those that wait for one run
+/// only the newest is shown, and it counts for the older ones.
+final class Cards<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(Cards.class);
+
+    /// The cards of one run that the chat does not have.
+    private static final class Waiting {
+        private final List<Long> letters = new ArrayList<>();
+        private final long first;
+        private final Place place;
+        private Card newest;
+        private Instant written;
+        private boolean opens;
+        private boolean isShown;
+
+        /// Why the chat does not take it: then only words are posted.
+        private Optional<String> refused = Optional.empty();
+
+        Waiting(Letter letter, Card card, boolean opens) {
+            first = letter.number();
+            place = letter.outgoing().place();
+            newest = card;
+            written = letter.at();
+            this.opens = opens;
+        }
+
+        void add(Letter letter, Card card) {
+            letters.add(letter.number());
+            newest = card;
+            written = letter.at();
+            isShown = false;
+        }
+    }
+
+    private final Sender<M> sender;
+    private final Threads threads;
+    private final Rendering<M> rendering;
+    private final String chat;
+    private final Mentions<M> mentions;
+    private final WholePlans<M> plans;
+    private final Map<RunId, Waiting> waiting = new LinkedHashMap<>();
+
+    Cards(Sender<M> sender, Threads threads, DeliveryContext<M> context, Mentions<M> mentions) {
+        this.sender = sender;
+        this.threads = threads;
+        rendering = context.rendering();
+        chat = context.dialect().name();
+        this.mentions = mentions;
+        plans = new WholePlans<>(sender, threads, context);
+    }
+
+    /// Whether it must be posted, which has its place among the lines.
+    boolean add(Letter letter, Card card) {
+        var known = waiting.get(card.run());
+        var opens = known == null && threads.card(card.run()).isEmpty();
+        if (known == null) {
+            known = new Waiting(letter, card, opens);
+            waiting.put(card.run(), known);
+        }
+        known.add(letter, card);
+        mentions.seen(card);
+        return opens;
+    }
+
+    /// Posts the card of a run. Now when it stands; later when it must wait.
+    Instant open(RunId run, Runnable opened) {
+        var card = waiting.get(run);
+        if (card == null) {
+            opened.run();
+            return sender.now();
+        }
+        if (card.refused.isPresent()) {
+            return aside(card, card.refused.get(), opened);
+        }
+        var inThread = threads.asked(card.place).flatMap(Asked::cardIn);
+        threads.expect(card.newest);
+        var posted = sender.post(
+                inThread, inThread.isPresent(), () -> laidOut(card.newest), Key.of(card.first), card.written);
+        return switch (posted) {
+            case Go.Got<Stands>(var stands) -> {
+                var memos = new HashMap<>(
+                        threads.remember(card.newest, card.place, stands.id(), inThread.orElse(stands.id())));
+                memos.putAll(plans.onCard(card.newest, stands));
+                threads.delivered(List.of(), memos);
+                card.opens = false;
+                card.isShown = !stands.wasFound();
+                opened.run();
+                yield sender.now();
+            }
+            case Go.NotYet<Stands>(var until) -> until;
+            case Go.Never<Stands>(var no) -> refused(card, no.error());
+        };
+    }
+
+    private Instant refused(Waiting card, String error) {
+        LOG.error("{} refused the card of {}: {}. Words take its place.", chat, card.newest.run(), error);
+        card.refused = Optional.of(error);
+        return sender.now();
+    }
+
+    /// A run without a card goes on in lines, and in the other chats.
+    private Instant aside(Waiting card, String error, Runnable opened) {
+        var words = rendering.words(FallbackText.first(
+                chat + " refused the card of this plan, " + error + ". All of it stands in the file below, and"
+                        + " words count all the same. "
+                        + card.newest.request().plan().title() + ": say `approve "
+                        + card.newest.request().plan().digest().brief() + "` or `deny "
+                        + card.newest.request().plan().digest().brief() + " because ...`."));
+        return switch (sender.post(Optional.empty(), false, () -> words, Key.of(card.first, "plain"), card.written)) {
+            case Go.Got<Stands>(var stands) -> {
+                var memos = new HashMap<>(threads.remember(card.newest, card.place, stands.id(), stands.id()));
+                memos.putAll(WholePlans.withoutCard(card.newest));
+                threads.delivered(List.of(), memos);
+                card.opens = false;
+                card.isShown = true;
+                opened.run();
+                yield sender.now();
+            }
+            case Go.NotYet<Stands>(var until) -> until;
+            case Go.Never<Stands>(var no) ->
+                anew(card, no).orElseGet(() -> {
+                    threads.delivered(card.letters, Map.of());
+                    return gone(card, opened);
+                });
+        };
+    }
+
+    /// When to try the card itself again, where not even words are taken.
+    private Optional<Instant> anew(Waiting card, Result.Refused<?> no) {
+        var until = sender.mayPass(no, card.written);
+        until.ifPresent(_ -> card.refused = Optional.empty());
+        return until;
+    }
+
+    private Instant gone(Waiting card, Runnable opened) {
+        waiting.remove(card.newest.run());
+        opened.run();
+        return sender.now();
+    }
+
+    /// Edits the card that has waited longest, calls those who are to be called for it.
+    Instant turn() {
+        var next = Turn.NEVER;
+        for (var card : List.copyOf(waiting.values())) {
+            if (!card.opens) {
+                var turn = card.isShown ? called(card) : edited(card);
+                if (!turn.isAfter(sender.now())) {
+                    return turn;
+                }
+                next = Turn.sooner(next, turn);
+            }
+        }
+        return next;
+    }
+
+    private Instant edited(Waiting card) {
+        var stands = threads.card(card.newest.run());
+        if (stands.isEmpty()) {
+            return reopened(card);
+        }
+        var isRefused = card.refused.isPresent();
+        if (isRefused && isOpen(card.newest)) {
+            // What stands there shows the plan, or says where it is: nothing may take its place until it is decided.
+            return shown(card);
+        }
+        return switch (sender.update(
+                stands.get(), () -> isRefused ? state(card.newest) : laidOut(card.newest), 0, card.written)) {
+            case Go.Got<String> _ -> {
+                if (!isRefused) {
+                    plans.stands(card.newest);
+                }
+                yield shown(card);
+            }
+            case Go.NotYet<String>(var until) -> until;
+            case Go.Never<String>(var no)
+            when no.reach() == Result.Reach.UNCLEAR ->
+                isRefused ? anew(card, no).orElseGet(() -> shown(card)) : refused(card, no.error());
+            case Go.Never<String>(var no) -> {
+                LOG.error(
+                        "{} refused the edit of the card of {}: {}. {}",
+                        chat,
+                        card.newest.run(),
+                        no.error(),
+                        no.whatToDo());
+                yield reopened(card);
+            }
+        };
+    }
+
+    /// Somebody deleted the card, or it cannot be edited any more: it stands anew. If the thread began with the card,
+    /// the new one begins another thread, because a chat may not show a thread that has lost its first message.
+    private Instant reopened(Waiting card) {
+        var before = threads.card(card.newest.run());
+        var root = threads.root(card.newest.run()).filter(at -> !before.equals(Optional.of(at)));
+        var key = Key.of(card.letters.getFirst(), "again");
+        return switch (sender.post(root, root.isPresent(), () -> laidOut(card.newest), key, card.written)) {
+            case Go.Got<Stands>(var stands) -> {
+                var memos =
+                        new HashMap<>(threads.remember(card.newest, card.place, stands.id(), root.orElse(stands.id())));
+                memos.putAll(plans.onCard(card.newest, stands));
+                threads.delivered(List.of(), memos);
+                card.isShown = !stands.wasFound();
+                yield sender.now();
+            }
+            case Go.NotYet<Stands>(var until) -> until;
+            case Go.Never<Stands>(var no) -> {
+                LOG.error("no card of {} stands in {}: {}", card.newest.run(), chat, no.error());
+                yield shown(card);
+            }
+        };
+    }
+
+    private Instant shown(Waiting card) {
+        card.isShown = true;
+        return sender.now();
+    }
+
+    private Instant called(Waiting card) {
+        var whole = plans.turn(card.newest, card.first, card.written);
+        if (whole.isPresent()) {
+            return whole.get();
+        }
+        var until = mentions.turn(card.newest, card.first, card.written, threads.asked(card.place));
+        if (until.isPresent()) {
+            return until.get();
+        }
+        threads.delivered(card.letters, Map.of());
+        waiting.remove(card.newest.run());
+        return sender.now();
+    }
+
+    private M state(Card card) {
+        return rendering.words(
+                card.request().plan().title() + ": " + card.state().word() + ".");
+    }
+
+    private M laidOut(Card card) {
+        try {
+            return rendering.card(card);
+        } catch (RuntimeException e) {
+            LOG.error("the card of {} cannot be laid out", card.run(), e);
+            return rendering.words(FallbackText.first(
+                    card.request().plan().title() + ": " + card.state().word() + ". " + card.last()));
+        }
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    static boolean isOpen(Card card) {
+        return card.state() == RunState.WAITING;
+    }
+}

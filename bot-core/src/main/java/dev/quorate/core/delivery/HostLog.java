@@ -1,0 +1,201 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.delivery.LogText.Piece;
+import dev.quorate.core.layout.Heard;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.Slice;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/// The journal of a host during one attempt at a step. Of its lines only the last are kept here: the letters stay
+/// in the outbox until the file with all of them is there.
+final class HostLog {
+    /// Of the first lines, and of the last.
+    private static final int SHOWN = 20;
+    private static final int PAGE = 500;
+
+    /// Of what is missing among the lines between.
+    private static final int MOST_REMARKS = 10;
+
+    private final Notice.HostLines about;
+    private final List<Long> letters = new ArrayList<>();
+    private final List<String> first = new ArrayList<>();
+    private final Deque<String> last = new ArrayDeque<>();
+    private final List<String> remarks = new ArrayList<>();
+    private final Instant begun;
+    private Instant newest;
+    private long lines;
+    private long left;
+    private long characters;
+    private boolean isSpilled;
+
+    /// The letter with which the step was over; 0 while it is not.
+    private long overAt;
+
+    /// Its tail shows all that there is at the moment.
+    boolean isShown;
+
+    /// Its tail is as it will stay, or it has none.
+    boolean isFinished;
+
+    Instant notBefore = Instant.MIN;
+
+    HostLog(Letter first, Notice.HostLines about) {
+        this.about = about;
+        begun = first.at();
+        newest = first.at();
+    }
+
+    static String name(RunId run, Mark mark) {
+        return run + "/" + (mark.isBack() ? "-" : "") + mark.step();
+    }
+
+    String name() {
+        return name(about.run(), about.mark());
+    }
+
+    Notice.HostLines about() {
+        return about;
+    }
+
+    void add(Letter letter, Notice.HostLines heard, Optional<Slice> slice) {
+        letters.add(letter.number());
+        newest = letter.at();
+        lines += slice.map(Slice::heard).orElse((long) heard.lines().size());
+        left += slice.map(Slice::left).orElse(0L);
+        isSpilled |= slice.isPresent();
+        isShown = false;
+        heard.lines().forEach(this::add);
+    }
+
+    private void add(String line) {
+        characters += line.length();
+        if (first.size() < SHOWN && !isSpilled) {
+            first.add(line);
+            return;
+        }
+        last.addLast(line);
+        if (last.size() > SHOWN) {
+            var hidden = last.removeFirst();
+            if (Remark.is(hidden) && remarks.size() < MOST_REMARKS) {
+                remarks.add(hidden);
+            }
+        }
+    }
+
+    /// The step was over with this letter: what comes after it is of another attempt.
+    void end(long letter) {
+        overAt = letter;
+    }
+
+    boolean isOver() {
+        return overAt > 0;
+    }
+
+    long overAt() {
+        return overAt;
+    }
+
+    boolean isOpenFor(Letter letter) {
+        return !isOver() || letter.number() < overAt;
+    }
+
+    List<Long> letters() {
+        return List.copyOf(letters);
+    }
+
+    long first() {
+        return letters.getFirst();
+    }
+
+    long latest() {
+        return letters.getLast();
+    }
+
+    List<String> last() {
+        var some = some();
+        return some.subList(Math.max(0, some.size() - SHOWN), some.size());
+    }
+
+    /// The first and the last, or all. Between them what is missing, in our words.
+    List<String> some() {
+        var some = new ArrayList<>(first);
+        some.addAll(remarks);
+        if (left > 0) {
+            some.add(Remark.of(left + " lines came that were not kept; read them on the host"));
+        }
+        some.addAll(last);
+        return List.copyOf(some);
+    }
+
+    /// Most of it is not in letters.
+    boolean isSpilled() {
+        return isSpilled;
+    }
+
+    /// Of what is in letters.
+    long characters() {
+        return characters;
+    }
+
+    long lines() {
+        return lines;
+    }
+
+    Instant begun() {
+        return begun;
+    }
+
+    Instant newest() {
+        return newest;
+    }
+
+    /// All lines that are in letters.
+    Heard all(DeliveryContext<?> context) {
+        var all = new ArrayList<String>();
+        pieces(context).forEach(piece -> {
+            if (piece instanceof Piece.Said(var said)) {
+                all.addAll(said);
+            }
+        });
+        return new Heard(about, all);
+    }
+
+    /// All of it, from the letters.
+    List<Piece> pieces(DeliveryContext<?> context) {
+        var all = new ArrayList<Piece>();
+        var behind = first() - 1;
+        while (behind < latest()) {
+            var page = context.outbox().waiting(context.dialect().chat(), behind, PAGE);
+            if (page.isEmpty()) {
+                break;
+            }
+            page.stream()
+                    .filter(letter -> letter.number() <= latest())
+                    .map(letter -> letter.outgoing().notice())
+                    .forEach(notice -> {
+                        if (notice instanceof Notice.HostLines heard && isSame(heard)) {
+                            all.add(new Piece.Said(heard.lines()));
+                        } else if (notice instanceof Notice.HostSpill(var shown, var slice) && isSame(shown)) {
+                            all.add(new Piece.Kept(slice));
+                        }
+                    });
+            behind = page.getLast().number();
+        }
+        return all;
+    }
+
+    boolean isSame(Notice.HostLines heard) {
+        return heard.run().equals(about.run())
+                && heard.mark().equals(about.mark())
+                && heard.host().equals(about.host());
+    }
+}

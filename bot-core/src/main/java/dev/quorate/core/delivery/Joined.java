@@ -1,0 +1,112 @@
+package dev.quorate.core.delivery;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Iterator;
+import java.util.List;
+
+/// Several bodies, one after the other; each is opened when the one before it is over.
+record Joined(List<Body> parts) implements Body {
+    Joined {
+        parts = List.copyOf(parts);
+    }
+
+    static Joined of(Body... parts) {
+        return new Joined(List.of(parts));
+    }
+
+    @Override
+    public long length() {
+        return parts.stream().mapToLong(Body::length).sum();
+    }
+
+    @Override
+    public InputStream open() {
+        return new Reading(parts.iterator());
+    }
+
+    /// The bytes of a body from `begin` to before `end`.
+    record Part(Body whole, long begin, long end) implements Body {
+        @Override
+        public long length() {
+            return end - begin;
+        }
+
+        @Override
+        public InputStream open() throws IOException {
+            var stream = whole.open();
+            stream.skipNBytes(begin);
+            return new Ending(stream, length());
+        }
+    }
+
+    private static final class Reading extends InputStream {
+        private final Iterator<Body> next;
+        private InputStream now = InputStream.nullInputStream();
+
+        Reading(Iterator<Body> parts) {
+            next = parts;
+        }
+
+        @Override
+        public int read() throws IOException {
+            var b = now.read();
+            while (b < 0 && turned()) {
+                b = now.read();
+            }
+            return b;
+        }
+
+        @Override
+        public int read(byte[] into, int from, int most) throws IOException {
+            var count = now.read(into, from, most);
+            while (count < 0 && turned()) {
+                count = now.read(into, from, most);
+            }
+            return count;
+        }
+
+        private boolean turned() throws IOException {
+            if (!next.hasNext()) {
+                return false;
+            }
+            now.close();
+            now = next.next().open();
+            return true;
+        }
+
+        @Override
+        public void close() throws IOException {
+            now.close();
+        }
+    }
+
+    private static final class Ending extends FilterInputStream {
+        private long left;
+
+        Ending(InputStream stream, long length) {
+            super(stream);
+            left = length;
+        }
+
+        @Override
+        public int read() throws IOException {
+            if (left == 0) {
+                return -1;
+            }
+            left--;
+            return super.read();
+        }
+
+        @Override
+        public int read(byte[] into, int from, int most) throws IOException {
+            if (left == 0) {
+                return -1;
+            }
+            var count = super.read(into, from, (int) Math.min(most, left));
+            left -= Math.max(count, 0);
+            return count;
+        }
+    }
+}

@@ -1,0 +1,240 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.delivery.ChatClient.Upload;
+import dev.quorate.core.delivery.Sender.Stands;
+import dev.quorate.core.layout.Document;
+import dev.quorate.core.layout.Heard;
+import dev.quorate.core.run.RunId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The journals of steps that are over, as files: one for each host and step, or, where they come late, one for
+/// everything that waits of the run. Chats count uploads, and an outage may hold hundreds of steps.
+final class LogFiles<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(LogFiles.class);
+
+    /// A file with several journals is put together in memory.
+    private static final long MOST_LINES = 100_000;
+
+    private static final long MOST_CHARACTERS = 8L << 20;
+
+    /// The file on its way; `message` is what stays in the thread of journals that nobody watched, `text` the
+    /// lines of a journal that goes alone.
+    private record Going<M>(
+            List<HostLog> logs,
+            Extent extent,
+            Optional<M> message,
+            M excerpt,
+            Optional<LogText> text,
+            Document document) {
+        HostLog first() {
+            return logs.getFirst();
+        }
+
+        Body body() {
+            var written = Body.of(document.text());
+            return text.<Body>map(lines -> Joined.of(lines.body(), written)).orElse(written);
+        }
+
+        RunId run() {
+            return first().about().run();
+        }
+    }
+
+    private final Sender<M> sender;
+    private final Threads threads;
+    private final Rendering<M> rendering;
+    private final BacklogReport<M> late;
+    private final DeliveryContext<M> context;
+    private final LiveLog<M> liveLog;
+    private Optional<Going<M>> going = Optional.empty();
+
+    LogFiles(Sender<M> sender, Threads threads, DeliveryContext<M> context, BacklogReport<M> late, LiveLog<M> liveLog) {
+        this.sender = sender;
+        this.threads = threads;
+        rendering = context.rendering();
+        this.late = late;
+        this.context = context;
+        this.liveLog = liveLog;
+    }
+
+    /// `over` are the logs of all steps that are over, at least one, in order; `done` is told which are delivered.
+    Instant turn(List<HostLog> over, Consumer<List<HostLog>> done) {
+        if (going.isEmpty()) {
+            going = Optional.of(begin(over));
+        }
+        var file = going.get();
+        if (file.message().isPresent()) {
+            var until = told(file, file.message().get());
+            return until.orElseGet(() -> uploaded(file, done));
+        }
+        var log = file.first();
+        if (!log.isFinished && !liveLog.isMissed(log)) {
+            return liveLog.finish(log, file.excerpt());
+        }
+        return uploaded(file, done);
+    }
+
+    /// What was on its way when the process ended comes first: only that can be there already.
+    private Going<M> begin(List<HostLog> over) {
+        var known = over.stream().filter(log -> extent(log).isPresent()).findFirst();
+        var first = known.orElse(over.getFirst());
+        var ofRun = over.stream()
+                .filter(log -> log.about().run().equals(first.about().run()))
+                .toList();
+        var extent = known.flatMap(this::extent).orElseGet(() -> begun(ofRun));
+        return extent.isAlone()
+                ? alone(first, extent)
+                : together(
+                        ofRun.stream()
+                                .filter(log -> log.overAt() <= extent.upTo())
+                                .toList(),
+                        extent);
+    }
+
+    private Optional<Extent> extent(HostLog log) {
+        return threads.file(log.about().run()).filter(extent -> extent.first() == log.first());
+    }
+
+    /// Which of these go in one file. One that is watched stays on its own, its message being there; and one that is
+    /// too long for letters.
+    private Extent begun(List<HostLog> ofRun) {
+        var first = ofRun.getFirst();
+        var upTo = 0L;
+        if (late.isLate(first.newest())) {
+            var end = end(ofRun);
+            upTo = ofRun.stream()
+                    .mapToLong(HostLog::overAt)
+                    .filter(overAt -> overAt < end)
+                    .max()
+                    .orElse(0);
+        }
+        var extent = new Extent(first.first(), upTo == 0 ? first.overAt() : upTo, upTo == 0);
+        threads.delivered(List.of(), Map.of("file/" + first.about().run(), extent.memo()));
+        return extent;
+    }
+
+    /// Whatever was over with that letter is not taken any more, on none of its hosts.
+    private long end(List<HostLog> ofRun) {
+        var lines = 0L;
+        var characters = 0L;
+        for (var log : ofRun) {
+            lines += log.lines();
+            characters += log.characters();
+            if (liveLog.has(log) || log.isSpilled() || lines > MOST_LINES || characters > MOST_CHARACTERS) {
+                return log.overAt();
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private Going<M> alone(HostLog log, Extent extent) {
+        var dialect = context.dialect();
+        var text = new LogText(
+                log.pieces(context),
+                context.spool(),
+                dialect.name(),
+                dialect.limits().largestFile());
+        return new Going<>(
+                List.of(log),
+                extent,
+                Optional.empty(),
+                rendering.excerpt(log.about(), log.some(), log.lines()),
+                Optional.of(text),
+                rendering.log(log.about(), log.lines(), text.sha256()));
+    }
+
+    private Going<M> together(List<HostLog> logs, Extent extent) {
+        List<Heard> heard = logs.stream().map(log -> log.all(context)).toList();
+        var rendered = rendering.late(heard);
+        return new Going<>(
+                logs,
+                extent,
+                Optional.of(rendered.message()),
+                rendered.message(),
+                Optional.empty(),
+                rendered.file().orElseThrow());
+    }
+
+    /// Empty when it stands, or never will.
+    private Optional<Instant> told(Going<M> file, M message) {
+        var memo = "late/" + file.run();
+        var value = String.valueOf(file.extent().first());
+        if (context.outbox()
+                .memo(context.dialect().chat(), memo)
+                .filter(value::equals)
+                .isPresent()) {
+            return Optional.empty();
+        }
+        var key = Key.of(file.extent().first(), "late");
+        return switch (sender.post(
+                threads.root(file.run()),
+                false,
+                () -> message,
+                key,
+                file.first().begun())) {
+            case Go.Got<Stands> _ -> {
+                threads.delivered(List.of(), Map.of(memo, value));
+                yield Optional.of(sender.now());
+            }
+            case Go.NotYet<Stands>(var until) -> Optional.of(until);
+            case Go.Never<Stands>(var no) -> {
+                LOG.error("the late journals of {} are a file alone: {}", file.run(), no.error());
+                threads.delivered(List.of(), Map.of(memo, value));
+                yield Optional.of(sender.now());
+            }
+        };
+    }
+
+    private Instant uploaded(Going<M> file, Consumer<List<HostLog>> done) {
+        if (file.text().filter(text -> !text.isThere()).isPresent()) {
+            going = Optional.empty();
+            return sender.now();
+        }
+        var document = file.document();
+        var first = file.extent().first();
+        var upload = new Upload(
+                sender.channel(),
+                threads.root(file.run()),
+                document.fileName(),
+                document.title() + " (from " + first + ")",
+                "",
+                "");
+        return switch (sender.upload(
+                upload, file.body(), Key.of(first, "log"), file.first().begun())) {
+            case Go.Got<String> _ -> delivered(file, done);
+            case Go.NotYet<String>(var until) -> until;
+            case Go.Never<String>(var no) -> {
+                LOG.error(
+                        "{} refused the file {}: {}. Its lines are in the record.",
+                        context.dialect().name(),
+                        document.fileName(),
+                        no.error());
+                yield delivered(file, done);
+            }
+        };
+    }
+
+    private Instant delivered(Going<M> file, Consumer<List<HostLog>> done) {
+        var memos = new HashMap<String, String>();
+        var thread = threads.root(file.run());
+        for (var log : file.logs()) {
+            memos.putAll(late.count(log.newest(), log.latest(), log.lines(), thread));
+            if (liveLog.has(log)) {
+                memos.put("tail/" + log.name(), "");
+            }
+        }
+        memos.put("file/" + file.run(), "");
+        threads.delivered(
+                file.logs().stream().flatMap(log -> log.letters().stream()).toList(), memos);
+        done.accept(file.logs());
+        going = Optional.empty();
+        return sender.now();
+    }
+}

@@ -1,0 +1,177 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.layout.Inert;
+import dev.quorate.core.port.Spool;
+import dev.quorate.core.run.Slice;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.TreeSet;
+
+/// The lines of a journal as one text of which only little is ever in memory: what is in letters, and between it
+/// slices of the spool. Where a chat takes no file of that length, the middle of it is left out.
+final class LogText {
+    private static final int BUFFER = 64 * 1024;
+
+    /// For the sentences that say what is missing, and for the rest of a line.
+    private static final int MARGIN = 64 * 1024;
+
+    private final Spool spool;
+    private final List<Slice> slices = new ArrayList<>();
+    private Body body;
+
+    /// What was heard, in order.
+    sealed interface Piece {
+        record Said(List<String> lines) implements Piece {}
+
+        record Kept(Slice slice) implements Piece {}
+    }
+
+    /// - `room`: the longest file that the chat takes
+    LogText(List<Piece> pieces, Spool spool, String chat, long room) {
+        this.spool = spool;
+        var parts = new ArrayList<Body>();
+        pieces.forEach(piece -> add(piece, parts));
+        body = new Joined(parts);
+        if (body.length() > room - MARGIN) {
+            body = shortened(body, chat, (room - MARGIN) / 2);
+        }
+    }
+
+    Body body() {
+        return body;
+    }
+
+    /// Whether it can be read still: somebody may have made room on the disk.
+    boolean isThere() {
+        return slices.stream().allMatch(this::isThere);
+    }
+
+    String sha256() {
+        try (var stream = body.open()) {
+            return sha256(stream);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void add(Piece piece, List<Body> parts) {
+        switch (piece) {
+            case Piece.Said(var lines) -> {
+                var text = new StringBuilder();
+                lines.forEach(line -> text.append(Inert.line(line)).append('\n'));
+                parts.add(Body.of(text.toString()));
+            }
+            case Piece.Kept(var slice) -> add(slice, parts);
+        }
+    }
+
+    private void add(Slice slice, List<Body> parts) {
+        if (slice.lines() > 0 && isAsItWas(slice)) {
+            slices.add(slice);
+            parts.add(new Spooled(spool, slice));
+        } else if (slice.lines() > 0) {
+            parts.add(remark(slice.lines() + " lines are not here: they are in the file " + slice.file()
+                    + " in the folder host-logs of the bot that heard them, or were removed there"));
+        }
+        if (slice.left() > 0) {
+            parts.add(remark(slice.left() + " lines came that were not kept; read them on the host"));
+        }
+    }
+
+    private static Body remark(String text) {
+        return Body.of("# " + text + "\n");
+    }
+
+    private boolean isThere(Slice slice) {
+        try (var stream = spool.open(slice).orElse(null)) {
+            return stream != null;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private boolean isAsItWas(Slice slice) {
+        try (var stream = spool.open(slice).orElse(null)) {
+            return stream != null && sha256(stream).equals(slice.sha256());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private record Spooled(Spool spool, Slice slice) implements Body {
+        @Override
+        public long length() {
+            return slice.length();
+        }
+
+        @Override
+        public InputStream open() throws IOException {
+            return spool.open(slice).orElseThrow(() -> new IOException("the file " + slice.file() + " is gone"));
+        }
+    }
+
+    /// Its first and its last lines, about `half` bytes of each.
+    private Body shortened(Body whole, String chat, long half) {
+        try {
+            var head = lineEnd(whole, half);
+            var tail = lineEnd(whole, whole.length() - half);
+            var between = new Joined.Part(whole, head, tail);
+            var files = String.join(
+                    ", ", new TreeSet<>(slices.stream().map(Slice::file).toList()));
+            var sentence = lines(between) + " lines are left out here, for " + chat
+                    + " takes no file as long as this; they are in "
+                    + (files.isEmpty() ? "the record" : files + " in the folder host-logs of the bot")
+                    + ", and have the SHA-256 " + sha256(between.open());
+            return Joined.of(
+                    new Joined.Part(whole, 0, head), remark(sentence), new Joined.Part(whole, tail, whole.length()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Where the line ends that has this byte.
+    private static long lineEnd(Body body, long at) throws IOException {
+        try (var stream = new Joined.Part(body, at, body.length()).open()) {
+            var end = at;
+            for (var b = stream.read(); b >= 0; b = stream.read()) {
+                end++;
+                if (b == '\n') {
+                    break;
+                }
+            }
+            return end;
+        }
+    }
+
+    private static long lines(Body body) throws IOException {
+        try (var stream = body.open()) {
+            var buffer = new byte[BUFFER];
+            var lines = 0L;
+            for (var count = stream.read(buffer); count >= 0; count = stream.read(buffer)) {
+                for (var at = 0; at < count; at++) {
+                    lines += buffer[at] == '\n' ? 1 : 0;
+                }
+            }
+            return lines;
+        }
+    }
+
+    private static String sha256(InputStream stream) throws IOException {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256");
+            var buffer = new byte[BUFFER];
+            for (var count = stream.read(buffer); count >= 0; count = stream.read(buffer)) {
+                digest.update(buffer, 0, count);
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Looks at each vote whether the plan can still be read in this chat. Administrators and retention rules delete
+/// messages; what they deleted is posted again, and votes count from then on.
+public final class PostedPlans {
+    private static final Logger LOG = LoggerFactory.getLogger(PostedPlans.class);
+
+    private static final Optional<String> MISSING =
+            Optional.of("it does not stand there any more, and I am posting it again");
+
+    /// Votes that come together share a look, because chats limit how often they are asked.
+    private static final Duration SHARED = Duration.ofSeconds(10);
+
+    /// The same of a look that told nothing.
+    private static final Duration IN_VAIN = Duration.ofSeconds(1);
+
+    /// What is posted again is on its way for so long before it is asked for once more.
+    private static final Duration TO_POST = Duration.ofSeconds(30);
+
+    private static final int MOST = 10_000;
+
+    private final ChatClient<?> api;
+    private final Store store;
+    private final Dialect dialect;
+    private final Function<Progress, Url> via;
+    private final Runnable collect;
+    private final Clock clock;
+    private final Map<RunId, Looked> looked = new ConcurrentHashMap<>();
+
+    /// What came of the latest look at a plan; its monitor keeps the looks at one plan apart.
+    private static final class Looked {
+        private Optional<String> unread = Optional.empty();
+        private Optional<Duration> at = Optional.empty();
+        private Optional<Duration> askedFor = Optional.empty();
+    }
+
+    /// - `via`: the endpoint that the listed commands of a run point at
+    /// - `collect`: says that something waits to be sent
+    public PostedPlans(
+            ChatClient<?> api,
+            Store store,
+            Dialect dialect,
+            Function<Progress, Url> via,
+            Runnable collect,
+            Clock clock) {
+        this.api = api;
+        this.store = store;
+        this.dialect = dialect;
+        this.via = via;
+        this.collect = collect;
+        this.clock = clock;
+    }
+
+    /// Why not all of it can be read now, as the end of a sentence. Empty when it can be. May take seconds.
+    public Optional<String> unread(RunId run) {
+        var card = Threads.posted(store.outbox(), dialect.chat(), Threads.cardMemo(run));
+        if (card.isEmpty()) {
+            return Optional.of("its card is on its way");
+        }
+        return switch (ShownAt.of(store.outbox(), dialect.chat(), run)) {
+            case ShownAt.Nowhere _ -> Optional.of("its card shows only a part, and the rest is on its way");
+            case ShownAt.Sent _ ->
+                Optional.of(dialect.name() + " took the file with all of it and does not show it yet");
+            case ShownAt.Missing _ -> awaited(run, known(run));
+            case ShownAt.OnCard _ -> looked(run, card.get(), List.of(card.get().id()));
+            case ShownAt.InThread(var ids) ->
+                looked(
+                        run,
+                        card.get(),
+                        Stream.concat(Stream.of(card.get().id()), ids.stream()).toList());
+        };
+    }
+
+    private Looked known(RunId run) {
+        return looked.computeIfAbsent(run, _ -> new Looked());
+    }
+
+    private Optional<String> looked(RunId run, MessageIndex.Posted card, List<String> ids) {
+        forgetOthers();
+        var known = known(run);
+        synchronized (known) {
+            if (isWithin(known.at, known.unread.isEmpty() ? SHARED : IN_VAIN)) {
+                return known.unread;
+            }
+            var thread = Threads.posted(store.outbox(), dialect.chat(), Threads.rootMemo(run))
+                    .map(MessageIndex.Posted::id);
+            known.at = Optional.empty();
+            known.unread = switch (api.stand(card.channel(), thread, ids)) {
+                case Result.Done<Boolean>(var stands) -> stands ? seen(known, Optional.empty()) : again(run, known);
+                case Result.Later<Boolean>(var pause) -> seen(known, unknown(run, "asked to wait for " + pause));
+                case Result.Unreached<Boolean>(var why) -> seen(known, unknown(run, why));
+                case Result.Unknown<Boolean>(var why) -> seen(known, unknown(run, why));
+                case Result.Refused<Boolean>(var error, var whatToDo, _) -> {
+                    unknown(run, error + ". " + whatToDo);
+                    yield seen(
+                            known,
+                            Optional.of(
+                                    dialect.name() + " does not let me see whether it still stands there, " + error));
+                }
+            };
+            return known.unread;
+        }
+    }
+
+    private Optional<String> seen(Looked known, Optional<String> unread) {
+        known.at = Optional.of(clock.elapsed());
+        return unread;
+    }
+
+    private boolean isWithin(Optional<Duration> since, Duration time) {
+        return since.filter(at -> clock.elapsed().minus(at).compareTo(time) < 0).isPresent();
+    }
+
+    /// Those of plans that are decided are never asked for again.
+    private void forgetOthers() {
+        if (looked.size() > MOST) {
+            looked.clear();
+        }
+    }
+
+    private Optional<String> unknown(RunId run, String why) {
+        LOG.warn("{} does not say whether the plan of {} still stands there: {}", dialect.name(), run, why);
+        return Optional.of(dialect.name() + " does not answer whether it still stands there");
+    }
+
+    /// One that was asked for may have been lost with the process.
+    private Optional<String> awaited(RunId run, Looked known) {
+        synchronized (known) {
+            return isWithin(known.askedFor, TO_POST) ? MISSING : again(run, known);
+        }
+    }
+
+    /// The sender finds that the card cannot be edited any more, and posts a new one.
+    private Optional<String> again(RunId run, Looked known) {
+        var progress = Progress.of(store.journal().entries(run));
+        progress.placeIn(dialect.chat()).ifPresent(place -> {
+            var card = new Notice.CardShown(Card.of(progress, via.apply(progress)));
+            store.outbox().delivered(dialect.chat(), List.of(), new ShownAt.Missing().memo(run));
+            store.outbox().put(clock.now(), List.of(new Outgoing(place, card)));
+            collect.run();
+        });
+        known.askedFor = Optional.of(clock.elapsed());
+        return MISSING;
+    }
+}

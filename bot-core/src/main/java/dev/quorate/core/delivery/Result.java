@@ -1,0 +1,34 @@
+package dev.quorate.core.delivery;
+
+import java.time.Duration;
+
+/// How a call to a chat ended. A failure to answer is a value too: what follows differs for each.
+public sealed interface Result<T> {
+    record Done<T>(T value) implements Result<T> {}
+
+    /// Too fast: nothing happened, and nothing will before this time is over.
+    record Later<T>(Duration retryAfter) implements Result<T> {}
+
+    /// The chat could not be reached: nothing happened.
+    record Unreached<T>(String why) implements Result<T> {}
+
+    /// It said no, and will again.
+    record Refused<T>(String error, String whatToDo, Reach reach) implements Result<T> {}
+
+    /// The call was on its way when it broke off: it happened, or it did not.
+    record Unknown<T>(String why) implements Result<T> {}
+
+    /// What a refusal is about.
+    enum Reach {
+        /// This one call; another one may pass.
+        MESSAGE,
+        /// The chat serves us otherwise, and does not say whether this is about the one call or about the channel.
+        UNCLEAR,
+        /// Everything in this thread: it is gone, or closed to us.
+        THREAD,
+        /// Everything in this channel.
+        CHANNEL,
+        /// Everything with this token.
+        ACCOUNT
+    }
+}

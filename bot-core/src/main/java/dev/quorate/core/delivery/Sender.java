@@ -1,0 +1,246 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.delivery.ChatClient.Ours;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// One channel's calls to a chat: within its limits, and never made again before it is known that the first one
+/// came to nothing. No chat takes a key that makes a repetition harmless for ever, so we read back what stands
+/// there.
+final class Sender<M> {
+    /// So long a channel that shuts us out may have to let us in again before its letters are set aside.
+    private static final Duration SHUT_OUT = Duration.ofHours(1);
+
+    /// A message of ours that stands there now. One that was found there may say what was true earlier.
+    record Stands(String id, Key key, boolean wasFound) {}
+
+    private final ChatClient<M> api;
+    private final Clock clock;
+    private final Clock steady;
+    private final Limits.Shared limits;
+    private final String channel;
+    private final Pace posts;
+    private final Reachability reach;
+    private final UnconfirmedPosts unconfirmed = new UnconfirmedPosts();
+    private final RecentlySent recentlySent = new RecentlySent();
+
+    Sender(DeliveryContext<M> context, String channel) {
+        api = new LeaderOnlyClient<>(context.api(), context.outbox()::isOurs);
+        clock = context.clock();
+        steady = clock.steady();
+        limits = context.limits();
+        this.channel = channel;
+        posts = new Pace(context.dialect().limits().posts());
+        reach = new Reachability(context.dialect().name(), channel);
+    }
+
+    String channel() {
+        return channel;
+    }
+
+    /// For turns and pauses: whoever sets the wall clock back by ten minutes must not silence a channel for them.
+    Instant now() {
+        return steady.now();
+    }
+
+    /// The time of day, for what is compared with times that were written down.
+    Instant wall() {
+        return clock.now();
+    }
+
+    Instant restingUntil() {
+        return reach.restingUntil();
+    }
+
+    Optional<Reachability.Outage> lastOutage() {
+        return reach.lastOutage();
+    }
+
+    void before(long letter) {
+        unconfirmed.before(letter);
+    }
+
+    /// - `message`: laid out when it may go only, for most turns end in waiting
+    /// - `written`: when the letter was, that it is for
+    Go<Stands> post(Optional<String> thread, boolean broadcast, Supplier<M> message, Key key, Instant written) {
+        var already = recentlySent.find(key);
+        if (already.isPresent()) {
+            return new Go.Got<>(already.get());
+        }
+        var free = posts.freeAt(now());
+        if (free.isAfter(now())) {
+            return new Go.NotYet<>(free);
+        }
+        var since = unconfirmed.since(key, written);
+        if (since.isPresent()) {
+            var looked = look(
+                    thread,
+                    since.get(),
+                    written,
+                    ours -> ours.key().filter(key::isSameMessage).isPresent());
+            if (!(looked instanceof Go.Got<Optional<Ours>>(var found))) {
+                return passed(looked);
+            }
+            unconfirmed.settle(key);
+            if (found.isPresent()) {
+                return new Go.Got<>(
+                        new Stands(found.get().id(), found.get().key().orElse(key), true));
+            }
+        }
+        posts.take(now());
+        var outcome = api.post(new ChatClient.Post<>(channel, thread, broadcast, message.get(), key));
+        return posted(outcome, key, written);
+    }
+
+    private Go<Stands> posted(Result<String> outcome, Key key, Instant written) {
+        switch (outcome) {
+            case Result.Done<String> _ -> unconfirmed.settle(key);
+            case Result.Unknown<String> _ -> unconfirmed.brokeOff(key, wall());
+            case Result.Later<String> _, Result.Unreached<String> _, Result.Refused<String> _ -> {}
+        }
+        return switch (judged(outcome, posts, written)) {
+            case Go.Got<String>(var ts) -> {
+                recentlySent.stands(ts, key);
+                yield new Go.Got<>(new Stands(ts, key, false));
+            }
+            case Go.NotYet<String>(var until) -> new Go.NotYet<>(until);
+            case Go.Never<String>(var no) -> new Go.Never<>(no);
+        };
+    }
+
+    /// An edit is the whole message anew: made twice, it is made once.
+    Go<String> update(String id, Supplier<M> message, int reserve, Instant written) {
+        if (!limits.updates().take(now(), reserve)) {
+            return new Go.NotYet<>(limits.updates().freeAt(now(), reserve));
+        }
+        var edited = judged(api.update(channel, id, message.get()), limits.updates(), written);
+        if (edited instanceof Go.Never<String>(var no) && no.reach() != Result.Reach.UNCLEAR) {
+            recentlySent.isGone(id);
+        }
+        return edited;
+    }
+
+    /// Chats keep these nowhere, so one that broke off may be shown a second time, to the same one person.
+    Go<Boolean> ephemeral(String user, Optional<String> thread, M message, Instant written) {
+        if (!posts.take(now())) {
+            return new Go.NotYet<>(posts.freeAt(now()));
+        }
+        return judged(api.ephemeral(channel, user, thread, message), posts, written);
+    }
+
+    /// The file's title must be its own in its thread: by that it is known again.
+    Go<String> upload(ChatClient.Upload file, Body body, Key key, Instant written) {
+        var already = recentlySent.find(key);
+        if (already.isPresent()) {
+            return new Go.Got<>(already.get().id());
+        }
+        var free = later(posts.freeAt(now()), limits.uploads().freeAt(now()));
+        if (free.isAfter(now())) {
+            return new Go.NotYet<>(free);
+        }
+        var since = unconfirmed.since(key, written);
+        if (since.isPresent()) {
+            var looked = look(
+                    file.thread(),
+                    since.get(),
+                    written,
+                    ours -> ours.fileTitles().contains(file.title()));
+            if (!(looked instanceof Go.Got<Optional<Ours>>(var found))) {
+                return passed(looked);
+            }
+            unconfirmed.settle(key);
+            if (found.isPresent()) {
+                return new Go.Got<>(found.get().id());
+            }
+        }
+        if (!limits.uploads().take(now())) {
+            return new Go.NotYet<>(limits.uploads().freeAt(now()));
+        }
+        posts.take(now());
+        var outcome = api.upload(file, body);
+        if (outcome instanceof Result.Unknown<String>) {
+            unconfirmed.brokeOff(key, wall());
+        } else if (outcome instanceof Result.Done<String>) {
+            unconfirmed.settle(key);
+        }
+        var uploaded = judged(outcome, limits.uploads(), written);
+        if (uploaded instanceof Go.Got<String>(var id)) {
+            recentlySent.stands(id, key);
+        }
+        return uploaded;
+    }
+
+    /// The first of our messages there that is wanted; empty where there is none, or where nothing may be read.
+    Go<Optional<Ours>> find(Optional<String> thread, Instant written, Predicate<Ours> wanted) {
+        return look(thread, UnconfirmedPosts.earliest(written), written, wanted);
+    }
+
+    /// Where nothing may be read, telling twice is better than not at all.
+    private Go<Optional<Ours>> look(Optional<String> thread, Instant since, Instant written, Predicate<Ours> wanted) {
+        if (!limits.looks().take(now())) {
+            return new Go.NotYet<>(limits.looks().freeAt(now()));
+        }
+        return switch (judged(api.readBack(channel, thread, since), limits.looks(), written)) {
+            case Go.Got<List<Ours>>(var there) ->
+                new Go.Got<>(there.stream().filter(wanted).findFirst());
+            case Go.NotYet<List<Ours>>(var until) -> new Go.NotYet<>(until);
+            case Go.Never<List<Ours>> _ -> new Go.Got<>(Optional.empty());
+        };
+    }
+
+    private <T> Go<T> judged(Result<T> outcome, Pace pace, Instant written) {
+        var now = now();
+        return switch (outcome) {
+            case Result.Done<T>(var value) -> {
+                reach.answered(wall());
+                yield new Go.Got<>(value);
+            }
+            case Result.Later<T>(var pause) -> {
+                reach.answered(wall());
+                pace.hold(now.plus(pause));
+                yield new Go.NotYet<>(pace == posts ? reach.rest(now, pause) : now.plus(pause));
+            }
+            case Result.Unreached<T>(var why) -> new Go.NotYet<>(reach.failed(now, wall(), why));
+            case Result.Unknown<T>(var why) -> new Go.NotYet<>(reach.failed(now, wall(), why));
+            case Result.Refused<T> no -> refused(no, written);
+        };
+    }
+
+    private <T> Go<T> refused(Result.Refused<T> no, Instant written) {
+        var now = now();
+        reach.answered(wall());
+        return switch (no.reach()) {
+            case ACCOUNT -> new Go.NotYet<>(reach.refused(now, no));
+            case CHANNEL -> shutOut(no, written).<Go<T>>map(Go.NotYet::new).orElseGet(() -> new Go.Never<>(no));
+            case MESSAGE, UNCLEAR, THREAD -> new Go.Never<>(no);
+        };
+    }
+
+    /// For the plainest words that there are of something, which nobody can hold anything against. Where they too are
+    /// refused, and it is not clear why, the channel takes nothing for now: when to begin again with all of it.
+    /// Empty when it is known to be about these words, or has lasted too long.
+    Optional<Instant> mayPass(Result.Refused<?> no, Instant written) {
+        return no.reach() == Result.Reach.UNCLEAR ? shutOut(no, written) : Optional.empty();
+    }
+
+    private Optional<Instant> shutOut(Result.Refused<?> no, Instant written) {
+        return wall().isBefore(written.plus(SHUT_OUT)) ? Optional.of(reach.refused(now(), no)) : Optional.empty();
+    }
+
+    private static <T> Go<T> passed(Go<Optional<Ours>> looked) {
+        return switch (looked) {
+            case Go.Got<Optional<Ours>> _ -> throw new IllegalStateException("it was found out");
+            case Go.NotYet<Optional<Ours>>(var until) -> new Go.NotYet<>(until);
+            case Go.Never<Optional<Ours>>(var no) -> new Go.Never<>(no);
+        };
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+}

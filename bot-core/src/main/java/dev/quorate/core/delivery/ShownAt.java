@@ -1,0 +1,67 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.run.RunId;
+import java.util.List;
+import java.util.Map;
+
+/// Where all of a plan can be read in a chat, as it is remembered with the run.
+sealed interface ShownAt {
+    /// No message shows all of it, or none is known to.
+    record Nowhere() implements ShownAt {}
+
+    record OnCard() implements ShownAt {}
+
+    /// The chat took the file with all of it and has not shown it yet.
+    ///
+    /// - `letter`: the one that is named in the title of the file
+    record Sent(long letter) implements ShownAt {}
+
+    /// In these messages of the card's thread: one with a file, or those that have it in parts.
+    record InThread(List<String> ids) implements ShownAt {}
+
+    /// The card or the file does not stand there, or not as it should. The card is to be shown again.
+    record Missing() implements ShownAt {}
+
+    private static String key(RunId run) {
+        return "whole/" + run;
+    }
+
+    static ShownAt of(Outbox outbox, String chat, RunId run) {
+        return outbox.memo(chat, key(run)).map(ShownAt::parsed).orElseGet(Nowhere::new);
+    }
+
+    /// Earlier versions wrote `file` and no id. That is a message which cannot be found, so it is posted again before
+    /// anybody approves.
+    private static ShownAt parsed(String memo) {
+        var space = memo.indexOf(' ');
+        var rest = memo.substring(space + 1);
+        return switch (space < 0 ? memo : memo.substring(0, space)) {
+            case "card" -> new OnCard();
+            case "sent" -> new Sent(Long.parseLong(rest));
+            case "at" -> new InThread(List.of(rest.split(" ")));
+            case "file", "missing" -> new Missing();
+            default -> new Nowhere();
+        };
+    }
+
+    /// To remember with the run.
+    default Map<String, String> memo(RunId run) {
+        return Map.of(
+                key(run),
+                switch (this) {
+                    case Nowhere _ -> "nowhere";
+                    case OnCard _ -> "card";
+                    case Sent(var letter) -> "sent " + letter;
+                    case InThread(var ids) -> "at " + String.join(" ", ids);
+                    case Missing _ -> "missing";
+                });
+    }
+
+    default boolean isAll() {
+        return switch (this) {
+            case OnCard _, InThread _ -> true;
+            case Nowhere _, Sent _, Missing _ -> false;
+        };
+    }
+}

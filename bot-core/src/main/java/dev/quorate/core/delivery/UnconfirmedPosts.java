@@ -1,0 +1,61 @@
+package dev.quorate.core.delivery;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Which messages may stand there already though nobody knows: those whose posting broke off, and after a
+/// start whatever was on its way when the process before this one ended.
+final class UnconfirmedPosts {
+    /// So far ours may be ahead of the chat's, or be set while something is in doubt.
+    private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(15);
+
+    /// The parts that go out one after the other: only the first of them can have been on its way.
+    private static final Set<String> IN_ORDER = Set.of("", "log");
+
+    private final Map<String, Instant> brokenOff = new HashMap<>();
+    private final Set<String> settled = new HashSet<>();
+    private long lastBefore;
+
+    /// Letters up to this one were there before this process.
+    void before(long letter) {
+        lastBefore = Math.max(lastBefore, letter);
+    }
+
+    void brokeOff(Key key, Instant now) {
+        brokenOff.putIfAbsent(name(key), now.minus(CLOCKS_DIFFER));
+    }
+
+    /// From when on it may stand there; empty when it cannot.
+    Optional<Instant> since(Key key, Instant written) {
+        var found = Optional.ofNullable(brokenOff.get(name(key)));
+        return found.isPresent() || key.letter() > lastBefore || settled.contains(settledAs(key))
+                ? found
+                : Optional.of(earliest(written));
+    }
+
+    /// It does not stand there, or it does and is done with.
+    void settle(Key key) {
+        brokenOff.remove(name(key));
+        if (key.letter() <= lastBefore) {
+            settled.add(settledAs(key));
+        }
+    }
+
+    /// When it was written, by whichever of the two clocks is behind.
+    static Instant earliest(Instant written) {
+        return written.minus(CLOCKS_DIFFER);
+    }
+
+    private static String settledAs(Key key) {
+        return IN_ORDER.contains(key.part()) ? key.part() : name(key);
+    }
+
+    private static String name(Key key) {
+        return key.letter() + "/" + key.part();
+    }
+}

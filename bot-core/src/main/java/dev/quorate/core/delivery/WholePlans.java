@@ -1,0 +1,231 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.delivery.ChatClient.Ours;
+import dev.quorate.core.delivery.ChatClient.Upload;
+import dev.quorate.core.delivery.Sender.Stands;
+import dev.quorate.core.layout.WholePlan;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sees to it that all of a plan can be read before it is approved: on its card, or, if that cannot hold it, in a file
+/// in the card's thread. A chat may accept a file and never show it. So the file is read back from the thread, and
+/// where it does not appear within a minute, the plan is posted as messages.
+final class WholePlans<M> {
+    private static final Logger LOG = LoggerFactory.getLogger(WholePlans.class);
+    private static final Duration TO_APPEAR = Duration.ofMinutes(1);
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(3);
+
+    private final Sender<M> sender;
+    private final Threads threads;
+    private final Rendering<M> rendering;
+    private final Outbox outbox;
+    private final Dialect dialect;
+
+    /// Why the file with a plan is not taken, until people are told.
+    private final Map<RunId, String> refused = new HashMap<>();
+
+    /// Since when a file is awaited in its thread.
+    private final Map<RunId, Instant> awaited = new HashMap<>();
+
+    /// The messages that stand there of a plan that is posted as messages.
+    private final Map<RunId, List<String>> pages = new HashMap<>();
+
+    WholePlans(Sender<M> sender, Threads threads, DeliveryContext<M> context) {
+        this.sender = sender;
+        this.threads = threads;
+        rendering = context.rendering();
+        outbox = context.outbox();
+        dialect = context.dialect();
+    }
+
+    private ShownAt where(RunId run) {
+        return ShownAt.of(outbox, dialect.chat(), run);
+    }
+
+    private void remember(RunId run, ShownAt where) {
+        threads.delivered(List.of(), where.memo(run));
+    }
+
+    /// To remember with a card that stands. One that was found there counts once it is edited to what is true now.
+    Map<String, String> onCard(Card card, Stands stands) {
+        return (stands.wasFound() ? new ShownAt.Missing() : onCard(card)).memo(card.run());
+    }
+
+    private ShownAt onCard(Card card) {
+        return showsAll(card) ? new ShownAt.OnCard() : new ShownAt.Nowhere();
+    }
+
+    /// The card stands as it was laid out just now, though somebody did not find it.
+    void stands(Card card) {
+        if (where(card.run()) instanceof ShownAt.Missing) {
+            remember(card.run(), onCard(card));
+        }
+    }
+
+    /// One that cannot be laid out shows nothing.
+    private boolean showsAll(Card card) {
+        try {
+            return rendering.showsAll(card);
+        } catch (RuntimeException e) {
+            LOG.error("the card of {} cannot be laid out", card.run(), e);
+            return false;
+        }
+    }
+
+    /// To remember where the chat did not take the card.
+    static Map<String, String> withoutCard(Card card) {
+        return new ShownAt.Nowhere().memo(card.run());
+    }
+
+    /// Posts the file if it is needed and not there; empty when there is nothing to wait for. A card that showed all
+    /// may come to show less, as votes on it take room.
+    Optional<Instant> turn(Card card, long letter, Instant written) {
+        if (card.state() != RunState.WAITING) {
+            return Optional.empty();
+        }
+        return switch (where(card.run())) {
+            case ShownAt.InThread _ -> Optional.empty();
+            case ShownAt.OnCard _ when showsAll(card) -> Optional.empty();
+            case ShownAt.Sent(var named) -> appeared(card, named, letter, written);
+            case ShownAt.OnCard _, ShownAt.Nowhere _, ShownAt.Missing _ -> {
+                var no = refused.get(card.run());
+                yield no == null ? posted(card, letter, written) : unreadable(card, letter, written, no);
+            }
+        };
+    }
+
+    private Optional<Instant> posted(Card card, long letter, Instant written) {
+        var document = WholePlan.document(card);
+        var file = new Upload(
+                sender.channel(),
+                threads.root(card.run()),
+                document.fileName(),
+                title(card, letter),
+                "",
+                "All of plan " + brief(card) + ", which its card cannot show. Read it before you approve.");
+        return switch (sender.upload(file, Body.of(document.text()), Key.of(letter, "whole"), written)) {
+            case Go.Got<String> _ -> {
+                remember(card.run(), new ShownAt.Sent(letter));
+                awaited.put(card.run(), sender.now());
+                yield Optional.of(sender.now());
+            }
+            case Go.NotYet<String>(var until) -> Optional.of(until);
+            case Go.Never<String>(var no) -> Optional.of(isRefused(card, no));
+        };
+    }
+
+    private static String title(Card card, long letter) {
+        return WholePlan.document(card).title() + " (" + letter + ")";
+    }
+
+    private static String brief(Card card) {
+        return card.request().plan().digest().brief();
+    }
+
+    private Instant isRefused(Card card, Result.Refused<?> no) {
+        LOG.error(
+                "plan {} can be approved from another chat only: it was refused here, {}. {}",
+                card.request().plan().digest(),
+                no.error(),
+                no.whatToDo());
+        refused.put(card.run(), no.error());
+        remember(card.run(), new ShownAt.Nowhere());
+        return sender.now();
+    }
+
+    /// Looks whether the file can be read in the thread.
+    private Optional<Instant> appeared(Card card, long named, long letter, Instant written) {
+        if (pages.containsKey(card.run())) {
+            return asMessages(card, letter, written);
+        }
+        var title = title(card, named);
+        var found = sender.find(
+                threads.root(card.run()),
+                card.request().posted(),
+                ours -> ours.fileTitles().contains(title));
+        return switch (found) {
+            case Go.Got<Optional<Ours>>(var file)
+            when file.isPresent() -> {
+                isThere(card.run(), List.of(file.get().id()));
+                yield Optional.empty();
+            }
+            case Go.NotYet<Optional<Ours>>(var until) -> Optional.of(until);
+            case Go.Got<Optional<Ours>> _, Go.Never<Optional<Ours>> _ -> {
+                var since = awaited.computeIfAbsent(card.run(), _ -> sender.now());
+                if (sender.now().isBefore(since.plus(TO_APPEAR))) {
+                    yield Optional.of(sender.now().plus(BETWEEN_LOOKS));
+                }
+                LOG.warn("{} took the file with plan {} and does not show it", dialect.name(), brief(card));
+                pages.put(card.run(), List.of());
+                yield Optional.of(sender.now());
+            }
+        };
+    }
+
+    private void isThere(RunId run, List<String> ids) {
+        remember(run, new ShownAt.InThread(ids));
+        awaited.remove(run);
+        pages.remove(run);
+    }
+
+    /// Posts the next part of it.
+    private Optional<Instant> asMessages(Card card, long letter, Instant written) {
+        var parts = WholePlan.parts(card, dialect.limits().longestText());
+        var standing = pages.getOrDefault(card.run(), List.of());
+        var words = rendering.words(parts.get(standing.size()));
+        var key = Key.of(letter, "whole " + (standing.size() + 1));
+        return switch (sender.post(threads.root(card.run()), false, () -> words, key, written)) {
+            case Go.Got<Stands>(var stands) -> {
+                var ids =
+                        Stream.concat(standing.stream(), Stream.of(stands.id())).toList();
+                pages.put(card.run(), ids);
+                if (ids.size() < parts.size()) {
+                    yield Optional.of(sender.now());
+                }
+                isThere(card.run(), ids);
+                yield Optional.empty();
+            }
+            case Go.NotYet<Stands>(var until) -> Optional.of(until);
+            case Go.Never<Stands>(var no) -> {
+                pages.remove(card.run());
+                yield Optional.of(isRefused(card, no));
+            }
+        };
+    }
+
+    /// Says once why no approval counts there, before somebody waits for a file that does not come.
+    private Optional<Instant> unreadable(Card card, long letter, Instant written, String error) {
+        var memo = "unreadable/" + card.run();
+        if (threads.has(memo)) {
+            return settled(card);
+        }
+        var words = rendering.words(dialect.name() + " refused the file with all of plan " + brief(card) + ", " + error
+                + ". So no approval counts here: read and approve it in another chat of this cluster, a terminal for"
+                + " example.");
+        return switch (sender.post(
+                threads.root(card.run()), false, () -> words, Key.of(letter, "unreadable"), written)) {
+            case Go.Got<Stands>(var stands) -> {
+                threads.delivered(List.of(), Map.of(memo, threads.memo(stands.id())));
+                yield settled(card);
+            }
+            case Go.NotYet<Stands>(var until) -> Optional.of(until);
+            case Go.Never<Stands>(var no) -> settled(card).or(() -> sender.mayPass(no, written));
+        };
+    }
+
+    private Optional<Instant> settled(Card card) {
+        refused.remove(card.run());
+        return Optional.empty();
+    }
+}

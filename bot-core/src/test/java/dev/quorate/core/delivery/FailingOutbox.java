@@ -1,0 +1,49 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.Outbox;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// An outbox of which some reads and notes fail.
+///
+/// - `unread`: whether this read of a memo fails, by its key
+/// - `noting`: is handed each note of what the chat has; runs it, or throws, or both
+record FailingOutbox(Outbox outbox, Predicate<String> unread, Consumer<Runnable> noting) implements Outbox {
+    @Override
+    public Optional<String> memo(String chat, String key) {
+        if (unread.test(key)) {
+            throw new JournalException("the store was busy for too long");
+        }
+        return outbox.memo(chat, key);
+    }
+
+    @Override
+    public void delivered(String chat, List<Long> numbers, Map<String, String> memos) {
+        noting.accept(() -> outbox.delivered(chat, numbers, memos));
+    }
+
+    @Override
+    public void put(Instant at, List<Outgoing> outgoing) {
+        outbox.put(at, outgoing);
+    }
+
+    @Override
+    public List<Letter> waiting(String chat, long number, int atMost) {
+        return outbox.waiting(chat, number, atMost);
+    }
+
+    @Override
+    public void keepNewest(String chat, int atMost) {
+        outbox.keepNewest(chat, atMost);
+    }
+
+    @Override
+    public boolean isOurs() {
+        return outbox.isOurs();
+    }
+}

@@ -1,0 +1,113 @@
+package dev.quorate.core.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.delivery.ScriptedClient.Fate;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// A picture is drawn from the whole record of its run, and with a hundred runs that end at once each waits for minutes
+/// until its chat takes it.
+final class PicturesTest {
+    @Test
+    void a_picture_is_drawn_once_however_often_the_chat_puts_it_off() {
+        assertThat(readsWhenPutOff(7)).isEqualTo(readsWhenPutOff(0)).isPositive();
+    }
+
+    /// The budget for looks is that of all channels.
+    @Test
+    void a_picture_that_the_chat_puts_off_is_looked_for_there_once() {
+        var post = new VirtualPost();
+        var story = Story.of(post, 1);
+        record(post.journal, story);
+        var looks = new int[1];
+        var uploads = new int[1];
+        post.chat.script(method -> {
+            looks[0] += method.equals("look") ? 1 : 0;
+            return method.equals("upload") && ++uploads[0] <= 7 ? Fate.TOO_FAST : Fate.WELL;
+        });
+        story.changed(2_000, RunState.DONE, "done");
+        post.run(Duration.ofHours(1));
+        assertThat(uploads[0]).isEqualTo(8);
+        assertThat(looks[0]).isEqualTo(1);
+    }
+
+    private static int readsWhenPutOff(int times) {
+        var memory = new MemoryJournal().store();
+        var journal = new CountingJournal(memory.journal());
+        var post = new VirtualPost(new Store(journal, memory.outbox(), memory.inbox()));
+        var story = Story.of(post, 1);
+        record(journal, story);
+        var uploads = new int[1];
+        post.chat.script(method -> method.equals("upload") && ++uploads[0] <= times ? Fate.TOO_FAST : Fate.WELL);
+        story.card(0, RunState.WAITING, "c0");
+        story.changed(1_000, RunState.RUNNING, "approved");
+        story.changed(2_000, RunState.DONE, "done");
+        story.card(2_000, RunState.DONE, "c1");
+        post.run(Duration.ofHours(1));
+        assertThat(uploads[0]).isEqualTo(times + 1);
+        assertThat(post.chat.standing()).anyMatch(message -> message.text().endsWith(".png"));
+        return journal.reads;
+    }
+
+    private static void record(Journal journal, Story story) {
+        var request = Samples.request();
+        var yes = new Vote.Yes(
+                "bob", "chat:U000000BOB", request.plan().digest(), Samples.AT, Optional.empty(), Optional.empty());
+        var events = List.of(
+                new RunEvent.Proposed(request, story.place()),
+                new RunEvent.Voted(yes),
+                new RunEvent.Permitted(List.of("bob")),
+                new RunEvent.Closed(RunState.FAILED, "given up"));
+        for (var behind = 0; behind < events.size(); behind++) {
+            journal.append(story.run(), behind, Samples.AT, events.get(behind), _ -> List.of());
+        }
+    }
+
+    private static final class CountingJournal implements Journal {
+        private final Journal journal;
+        private int reads;
+
+        CountingJournal(Journal journal) {
+            this.journal = journal;
+        }
+
+        @Override
+        public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
+            return journal.append(run, behind, at, event, letters);
+        }
+
+        @Override
+        public List<Entry> entries(RunId run) {
+            reads++;
+            return journal.entries(run);
+        }
+
+        @Override
+        public List<RunId> runs() {
+            return journal.runs();
+        }
+
+        @Override
+        public List<RunId> runs(ClusterName cluster) {
+            return journal.runs(cluster);
+        }
+
+        @Override
+        public List<RunId> open() {
+            return journal.open();
+        }
+    }
+}

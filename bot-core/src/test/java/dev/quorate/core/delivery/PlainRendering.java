@@ -1,0 +1,100 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.layout.Document;
+import dev.quorate.core.layout.Heard;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.Remark;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Everything as bare text, so that specs can tell what is what.
+final class PlainRendering implements Rendering<String> {
+    private boolean hidesSteps;
+    private int cards;
+
+    /// From now on no card has room for its plan.
+    void hideSteps() {
+        hidesSteps = true;
+    }
+
+    @Override
+    public boolean showsAll(Card card) {
+        return !hidesSteps;
+    }
+
+    /// How often a card was laid out.
+    int cards() {
+        return cards;
+    }
+
+    @Override
+    public String card(Card card) {
+        cards++;
+        return words("card " + card.run() + " " + card.state().word() + " " + card.last());
+    }
+
+    @Override
+    public Rendered<String> line(Notice notice) {
+        return notice instanceof Notice.PlanPreviewed
+                ? new Rendered<>(words("preview"), Optional.of(new Document("plan.txt", "The plan", "all of it")))
+                : new Rendered<>(words(notice.text()), Optional.empty());
+    }
+
+    @Override
+    public Optional<String> joined(String first, String next) {
+        return first.length() + next.length() > 2_400 ? Optional.empty() : Optional.of(first + "\n" + next);
+    }
+
+    @Override
+    public String tail(Notice.HostLines about, List<String> last, long total) {
+        return words("tail of " + about.mark() + ", " + total + " lines, last " + last.getLast());
+    }
+
+    @Override
+    public String excerpt(Notice.HostLines about, List<String> some, long total) {
+        var remarks = some.stream().filter(Remark::is).collect(Collectors.joining("\n"));
+        return words(
+                "excerpt of " + about.mark() + ", " + total + " lines" + (remarks.isEmpty() ? "" : "\n" + remarks));
+    }
+
+    /// Each journal after a heading that begins with `# `.
+    @Override
+    public Rendered<String> late(List<Heard> journals) {
+        var text = new StringBuilder();
+        journals.forEach(journal -> {
+            text.append("# ").append(journal.about().mark()).append('\n');
+            journal.lines().forEach(line -> text.append(line).append('\n'));
+        });
+        var run = journals.getFirst().about().run();
+        return new Rendered<>(
+                words("late " + journals.size() + " journals"),
+                Optional.of(new Document(run + "-late.log", "Late", text.toString())));
+    }
+
+    @Override
+    public Document log(Notice.HostLines about, long lines, String sha256) {
+        return new Document(about.run() + "-" + about.mark().step() + ".log", "Log", "# " + lines + " " + sha256);
+    }
+
+    @Override
+    public String call(Card card, List<String> members) {
+        return words("call " + String.join(" ", members));
+    }
+
+    @Override
+    public String reminder(Card card, List<String> members) {
+        return words("reminder " + String.join(" ", members));
+    }
+
+    @Override
+    public String expired(Card card, String asker) {
+        return words("expired " + asker);
+    }
+
+    @Override
+    public String words(String text) {
+        return text;
+    }
+}

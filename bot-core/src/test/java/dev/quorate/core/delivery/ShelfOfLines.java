@@ -1,0 +1,48 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.port.Spool;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.Slice;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A spool in memory, from which files can go.
+final class ShelfOfLines implements Spool {
+    private final Map<String, String> files = new HashMap<>();
+
+    /// Puts these after what the file has.
+    Slice put(String file, List<String> lines, long left) {
+        var before = files.getOrDefault(file, "");
+        var text = String.join("\n", lines) + "\n";
+        files.put(file, before + text);
+        return new Slice(
+                file, before.length(), before.length() + text.length(), lines.size(), left, Fingerprint.sha256(text));
+    }
+
+    void remove(String file) {
+        files.remove(file);
+    }
+
+    void alter(String file) {
+        files.computeIfPresent(file, (_, text) -> text.replace('t', 'T'));
+    }
+
+    @Override
+    public Writing begin(RunId run) {
+        throw new UnsupportedOperationException("specs put slices here themselves");
+    }
+
+    @Override
+    public Optional<InputStream> open(Slice slice) {
+        return Optional.ofNullable(files.get(slice.file()))
+                .map(text -> new ByteArrayInputStream(Arrays.copyOfRange(
+                        text.getBytes(StandardCharsets.UTF_8), (int) slice.begin(), (int) slice.end())));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorate.core.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.delivery.ScriptedClient.Standing;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.RunState;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// A proxy on the way to the chat turns away what looks like a shell command to it, and lets everything else through;
+/// or the chat says no with a word that nobody knows.
+final class UnclearRefusalsTest {
+    private static final Result.Refused<String> FORBIDDEN = new Result.Refused<>("http_403", "", Result.Reach.UNCLEAR);
+
+    private final VirtualPost post = new VirtualPost();
+    private final Story story = Story.of(post, 1);
+
+    @Test
+    void a_card_that_does_not_get_through_is_replaced_by_words_at_once_and_holds_up_nobody() {
+        post.approvers(_ -> List.of("U000000BOB"));
+        post.chat.refuse("card run-1", FORBIDDEN);
+        story.card(0, RunState.WAITING, "c0");
+        story.said(100, "line one");
+        post.run(Duration.ofSeconds(20));
+        assertThat(texts())
+                .hasSize(4)
+                .anyMatch(text -> text.contains("`approve " + Samples.PLAN + "`"))
+                .contains("line one", "file plan-" + Samples.PLAN + ".txt", "call U000000BOB");
+        assertThat(post.outbox.isEmpty()).isTrue();
+    }
+
+    /// The first words of a line would be turned away like all of it.
+    @Test
+    void of_a_line_that_does_not_get_through_stays_what_is_ours() {
+        post.chat.refuse("rm -rf", FORBIDDEN);
+        story.card(0, RunState.RUNNING, "c0");
+        story.step(100, 4, Notice.StepState.FAILED, "step 4 failed: rm -rf");
+        story.said(200, "it ran rm -rf");
+        story.said(300, "line three");
+        post.run(Duration.ofSeconds(20));
+        assertThat(texts())
+                .hasSize(4)
+                .anyMatch(text -> text.contains("step 4: failed") && text.contains("http_403"))
+                .endsWith("line three");
+        assertThat(post.outbox.isEmpty()).isTrue();
+    }
+
+    @Test
+    void a_card_whose_edit_does_not_get_through_says_in_words_how_things_stand() {
+        story.card(0, RunState.RUNNING, "c0");
+        story.card(20_000, RunState.DONE, "rm -rf");
+        story.said(20_100, "line one");
+        post.chat.refuse("rm -rf", FORBIDDEN);
+        post.run(Duration.ofSeconds(40));
+        assertThat(texts()).hasSize(2).endsWith("line one").first().asString().contains("done");
+        assertThat(post.outbox.isEmpty()).isTrue();
+    }
+
+    @Test
+    void the_card_that_is_to_be_approved_stays_where_its_edit_does_not_get_through() {
+        story.card(0, RunState.WAITING, "c0");
+        story.card(20_000, RunState.WAITING, "rm -rf");
+        post.chat.refuse("rm -rf", FORBIDDEN);
+        post.run(Duration.ofSeconds(40));
+        assertThat(texts()).containsExactly("card run-1 waiting c0");
+        assertThat(post.outbox.isEmpty()).isTrue();
+    }
+
+    @Test
+    void whoever_asked_is_told_in_our_words_what_does_not_get_through() {
+        post.chat.refuse("rm -rf", FORBIDDEN);
+        post.at(Duration.ZERO, story.place(), new Notice.Answered("I did not run rm -rf.", Notice.Audience.ASKER));
+        post.run(Duration.ofSeconds(20));
+        assertThat(post.chat.whispers()).singleElement().asString().contains("http_403");
+    }
+
+    @Test
+    void where_a_file_with_a_plan_does_not_get_through_people_are_told_that_nobody_can_approve_there() {
+        post.rendering.hideSteps();
+        post.chat.refuse("file plan", FORBIDDEN);
+        story.card(0, RunState.WAITING, "c0");
+        story.card(20_000, RunState.WAITING, "c1");
+        post.run(Duration.ofSeconds(40));
+        assertThat(texts()).hasSize(2).last().asString().contains("http_403", "another chat");
+        assertThat(post.outbox.isEmpty()).isTrue();
+    }
+
+    /// The chat answers questions, and for five minutes takes nothing at all in that channel.
+    @Test
+    void what_a_channel_refuses_without_a_reason_is_all_told_when_it_takes_something_again() {
+        story.whole(0, 2);
+        post.run(Duration.ofSeconds(1));
+        post.chat.refuse("", FORBIDDEN);
+        post.run(Duration.ofMinutes(5));
+        assertThat(post.chat.calledInAll()).as("it asks a few times a minute").isLessThan(30);
+        post.chat.relent();
+        post.run(Duration.ofMinutes(12));
+        Reckoning.of(post, "five minutes");
+    }
+
+    private List<String> texts() {
+        return post.chat.standing().stream().map(Standing::text).toList();
+    }
+}

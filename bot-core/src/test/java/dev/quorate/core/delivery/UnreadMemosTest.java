@@ -1,0 +1,36 @@
+package dev.quorate.core.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.port.Store;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/// The store does not say what is remembered of a run: a database that was busy for too long. Each such question of a
+/// run, from its card to its end, fails in its turn.
+final class UnreadMemosTest {
+    @Test
+    void whichever_read_fails_everything_is_told_once_and_in_order() {
+        var reads = told(Integer.MAX_VALUE);
+        assertThat(reads).isGreaterThan(50);
+        for (var fatal = 1; fatal <= reads; fatal++) {
+            told(fatal);
+        }
+    }
+
+    /// How many reads there were. What is late is asked for when a channel has its first letter, by who sorts and not
+    /// by who sends, and does not count.
+    private static int told(int fatal) {
+        var kept = new MemoryJournal().store();
+        var reads = new AtomicInteger();
+        var failing = new FailingOutbox(
+                kept.outbox(), key -> !key.startsWith("late/") && reads.incrementAndGet() == fatal, Runnable::run);
+        var post = new VirtualPost(new Store(kept.journal(), failing, kept.inbox()));
+        Story.of(post, 1).whole(0, 2);
+        post.run(Duration.ofMinutes(10));
+        Reckoning.of(post, "read " + fatal);
+        return reads.get();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.quorate.core.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// The chat has a message, and the disk does not take that it has: no space, or a sync that fails. Each such write of
+/// a run, its cards, lines, journals of hosts and files, fails in its turn.
+final class UnwrittenDeliveriesTest {
+    private static final int STEPS = 2;
+
+    /// - `LOST`: it is not written
+    /// - `ANSWERLESS`: it is written, and nobody knows
+    /// - `LOST_FOR_LONG`: nor are the next
+    enum Manner {
+        LOST(1),
+        ANSWERLESS(1),
+        LOST_FOR_LONG(10);
+
+        private final int times;
+
+        Manner(int times) {
+            this.times = times;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whichever_write_fails_everything_is_told_once_and_in_order(Manner manner) {
+        var writes = told(Integer.MAX_VALUE, manner, false);
+        assertThat(writes).isGreaterThan(15);
+        for (var fatal = 1; fatal <= writes; fatal++) {
+            told(fatal, manner, false);
+            told(fatal, manner, true);
+        }
+    }
+
+    /// How many writes there were. `restarts`: the bot is started anew soon afterwards.
+    private static int told(int fatal, Manner manner, boolean restarts) {
+        var kept = new MemoryJournal().store();
+        var writes = new AtomicInteger();
+        var failing = new FailingOutbox(
+                kept.outbox(), _ -> false, note -> note(note, writes.incrementAndGet(), fatal, manner));
+        var post = new VirtualPost(new Store(kept.journal(), failing, kept.inbox()));
+        var over = Story.of(post, 1).whole(0, STEPS);
+        if (restarts) {
+            post.run(Duration.ofMillis(over));
+            post.restart();
+        }
+        post.run(Duration.ofMinutes(10));
+        Reckoning.of(post, manner + " at write " + fatal + (restarts ? ", restarted" : ""));
+        return writes.get();
+    }
+
+    private static void note(Runnable note, int number, int fatal, Manner manner) {
+        var fails = number >= fatal && number - fatal < manner.times;
+        if (!fails || manner == Manner.ANSWERLESS) {
+            note.run();
+        }
+        if (fails) {
+            throw new JournalException("no space left on device");
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.Outbox.Outgoing;
+import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Place;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/// A mailroom and its senders in virtual time: whoever wants the next turn first gets it, and nobody waits.
+final class VirtualPost {
+    static final Instant START = Samples.AT;
+
+    private static final Duration TO_COME_BACK = Duration.ofSeconds(2);
+
+    /// So long Sending rests when the store fails under it.
+    private static final Duration TROUBLE = Duration.ofSeconds(5);
+
+    private record Due(Instant at, Place place, Notice notice) {}
+
+    final SettableClock clock = new SettableClock(START);
+    private final Clock steady = clock.steady();
+    final ScriptedClient chat = new ScriptedClient(steady);
+    final LetterBox outbox;
+    final Journal journal;
+    private final Spool spool;
+    final PlainRendering rendering = new PlainRendering();
+    private final Deque<Due> plan = new ArrayDeque<>();
+    private final Map<ChannelSender<String>, Instant> turns = new LinkedHashMap<>();
+    private Function<Request, List<String>> approvers = _ -> List.of();
+    private Dispatcher<String> mailroom;
+    private int crashes;
+
+    VirtualPost() {
+        this(new MemoryJournal().store());
+    }
+
+    VirtualPost(Store store) {
+        outbox = new LetterBox(store.outbox());
+        spool = store.spool();
+        journal = store.journal();
+        mailroom = restarted();
+    }
+
+    void approvers(Function<Request, List<String>> function) {
+        approvers = function;
+        restart();
+    }
+
+    void restart() {
+        mailroom = restarted();
+    }
+
+    /// Sorts what somebody else put into the outbox.
+    void collect() {
+        mailroom.sort();
+        turns.replaceAll((_, _) -> steady.now());
+    }
+
+    /// Says it at that time; times must not go back.
+    void at(Duration time, Place place, Notice notice) {
+        plan.addLast(new Due(START.plus(time), place, notice));
+    }
+
+    int crashes() {
+        return crashes;
+    }
+
+    /// Runs until everything is told and nobody wants another turn, but not longer than this.
+    void run(Duration atMost) {
+        var end = START.plus(atMost);
+        while (true) {
+            var next = turns.values().stream().min(Instant::compareTo).orElse(Turn.NEVER);
+            var letter = plan.isEmpty() ? Turn.NEVER : plan.getFirst().at();
+            var when = Turn.sooner(next, letter);
+            if (when.isAfter(end)) {
+                return;
+            }
+            if (when.isAfter(steady.now())) {
+                clock.advance(Duration.between(steady.now(), when));
+            }
+            try {
+                if (!letter.isAfter(next)) {
+                    write();
+                } else {
+                    turn(next);
+                }
+            } catch (ScriptedClient.Crash _) {
+                crashes++;
+                clock.advance(TO_COME_BACK);
+                restart();
+            }
+        }
+    }
+
+    private void write() {
+        var skew = Duration.between(steady.now(), clock.now());
+        while (!plan.isEmpty() && !plan.getFirst().at().isAfter(steady.now())) {
+            var at = plan.getFirst().at();
+            var due = new ArrayList<Outgoing>();
+            while (!plan.isEmpty() && plan.getFirst().at().equals(at)) {
+                var one = plan.removeFirst();
+                due.add(new Outgoing(one.place(), one.notice()));
+            }
+            outbox.put(at.plus(skew), due);
+        }
+        mailroom.sort();
+        turns.replaceAll((_, _) -> steady.now());
+    }
+
+    private void turn(Instant at) {
+        var sender = turns.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(at))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
+        try {
+            turns.put(sender, sender.turn());
+        } catch (JournalException _) {
+            turns.put(sender, at.plus(TROUBLE));
+        }
+    }
+
+    /// A new process on the same store.
+    private Dispatcher<String> restarted() {
+        turns.clear();
+        chat.forgetPauses();
+        var dialect = new PlainDialect();
+        var shop = new DeliveryContext<>(
+                chat, outbox, journal, spool, rendering, approvers, clock, dialect, Limits.Shared.of(dialect.limits()));
+        var fresh = new Dispatcher<>(shop, sender -> turns.put(sender, steady.now()));
+        fresh.open();
+        return fresh;
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.quorate.core.hearing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.quorate.core.mail;
-
-import org.jspecify.annotations.NullMarked;
