@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.delivery.Rendering;
 import dev.quorate.core.layout.Document;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
@@ -60,7 +60,7 @@ public abstract class RenderingContract<M> {
             isHarmless(rendering().tail(about(8), lines, 20 + round));
             isHarmless(rendering().excerpt(about(8), lines, lines.size()));
             isHarmless(rendering().excerpt(about(8), twice, twice.size()));
-            isHarmless(rendering().late(List.of(new Heard(about(8), lines), new Heard(about(9), twice))));
+            isHarmless(rendering().late(List.of(new HostJournal(about(8), lines), new HostJournal(about(9), twice))));
         }
     }
 

@@ -25,7 +25,7 @@ public final class Bucket {
         this.root = root;
     }
 
-    static Bucket in(BoltFile file, Entry entry) throws IOException {
+    static Bucket in(BoltFile file, BucketEntry entry) throws IOException {
         var numbers = entry.value(NUMBERS);
         if (numbers.remaining() < NUMBERS) {
             throw new Damage("a bucket in it is none");
@@ -34,7 +34,7 @@ public final class Bucket {
         return new Bucket(file, root == 0 ? entry.inline(NUMBERS) : file.page(root));
     }
 
-    public Optional<Entry> get(String name) throws IOException {
+    public Optional<BucketEntry> get(String name) throws IOException {
         var key = name.getBytes(StandardCharsets.UTF_8);
         var page = leaf(branch -> branch.upTo(key));
         if (page.count() == 0) {
@@ -44,19 +44,19 @@ public final class Bucket {
         return Arrays.equals(page.key(number), key) ? Optional.of(page.entry(number)) : Optional.empty();
     }
 
-    public Optional<Entry> last() throws IOException {
+    public Optional<BucketEntry> last() throws IOException {
         var page = leaf(branch -> branch.count() - 1);
         return page.count() == 0 ? Optional.empty() : Optional.of(page.entry(page.count() - 1));
     }
 
     /// All of a small bucket, in the order of their keys.
-    List<Entry> entries() throws IOException {
-        var found = new ArrayList<Entry>();
+    List<BucketEntry> entries() throws IOException {
+        var found = new ArrayList<BucketEntry>();
         collect(root, 0, found);
         return found;
     }
 
-    private void collect(Page page, int depth, List<Entry> found) throws IOException {
+    private void collect(Page page, int depth, List<BucketEntry> found) throws IOException {
         if (depth > DEEPEST || found.size() > MOST_ENTRIES) {
             throw new Damage("its pages are no tree");
         }

@@ -109,7 +109,7 @@ public final class EtcdDatabase {
         return bytes.duplicate().order(ByteOrder.BIG_ENDIAN).getLong();
     }
 
-    private static Optional<StoredChange> change(Entry entry, long revision) throws IOException {
+    private static Optional<StoredChange> change(BucketEntry entry, long revision) throws IOException {
         var fields = ProtoFields.of(entry.value(MOST_VALUE));
         var key = new byte[fields.bytes(1).remaining()];
         fields.bytes(1).get(key);

@@ -38,11 +38,11 @@ record Page(Window window, long start, boolean leaf, int count) {
         return window.at(element(number), ELEMENT).getLong(8);
     }
 
-    Entry entry(int number) throws IOException {
+    BucketEntry entry(int number) throws IOException {
         var element = window.at(element(number), ELEMENT);
         var key = key(number);
         var value = element(number) + Integer.toUnsignedLong(element.getInt(4)) + key.length;
-        return new Entry(key, window, value, Integer.toUnsignedLong(element.getInt(12)));
+        return new BucketEntry(key, window, value, Integer.toUnsignedLong(element.getInt(12)));
     }
 
     /// The last element whose key is not after this one; the first where all are.

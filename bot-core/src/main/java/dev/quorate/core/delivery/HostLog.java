@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.delivery.LogText.Piece;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox.Letter;
 import dev.quorate.core.run.Mark;
@@ -159,14 +159,14 @@ final class HostLog {
     }
 
     /// All lines that are in letters.
-    Heard all(DeliveryContext<?> context) {
+    HostJournal all(DeliveryContext<?> context) {
         var all = new ArrayList<String>();
         pieces(context).forEach(piece -> {
             if (piece instanceof Piece.Said(var said)) {
                 all.addAll(said);
             }
         });
-        return new Heard(about, all);
+        return new HostJournal(about, all);
     }
 
     /// All of it, from the letters.

@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.delivery.ChatClient.Upload;
 import dev.quorate.core.delivery.Sender.Stands;
 import dev.quorate.core.layout.Document;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.HashMap;
@@ -151,7 +151,7 @@ final class LogFiles<M> {
     }
 
     private Going<M> together(List<HostLog> logs, Extent extent) {
-        List<Heard> heard = logs.stream().map(log -> log.all(context)).toList();
+        List<HostJournal> heard = logs.stream().map(log -> log.all(context)).toList();
         var rendered = rendering.late(heard);
         return new Going<>(
                 logs,

@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.layout.Document;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import java.util.List;
@@ -28,7 +28,7 @@ public interface Rendering<M> {
     M excerpt(Notice.HostLines about, List<String> some, long total);
 
     /// Journals of one run that came late, in order: head and tail of the file that holds all of them.
-    Rendered<M> late(List<Heard> journals);
+    Rendered<M> late(List<HostJournal> journals);
 
     /// The file with all of it: its name, its title, and as its text what stands below the lines.
     ///

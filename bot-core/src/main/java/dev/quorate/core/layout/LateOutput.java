@@ -14,7 +14,7 @@ public final class LateOutput {
     private LateOutput() {}
 
     /// In the order in which they were written; of one run, and at least one.
-    public static Sheet of(List<Heard> journals, Budget budget) {
+    public static Sheet of(List<HostJournal> journals, Budget budget) {
         var lines = new ArrayList<String>();
         journals.forEach(journal -> {
             lines.add(heading(journal));
@@ -35,13 +35,13 @@ public final class LateOutput {
     }
 
     /// No line of a host begins like a heading: theirs stand behind a gutter.
-    private static String heading(Heard journal) {
+    private static String heading(HostJournal journal) {
         var about = journal.about();
         return "== " + about.mark() + ": " + Inert.line(about.unit()) + " on " + about.host() + ", "
                 + counted(journal.lines().size(), "line");
     }
 
-    private static Document document(List<Heard> journals, List<String> lines, long total) {
+    private static Document document(List<HostJournal> journals, List<String> lines, long total) {
         var text = String.join("\n", lines) + "\n";
         var end = "# " + counted(total, "line") + " in " + counted(journals.size(), "journal")
                 + "; SHA-256 of everything above: " + Fingerprint.sha256(text) + "\n";
@@ -49,7 +49,7 @@ public final class LateOutput {
                 "plan-" + journals.getFirst().about().plan() + "-late.log", Inert.plain(title(journals)), text + end);
     }
 
-    private static String title(List<Heard> journals) {
+    private static String title(List<HostJournal> journals) {
         var first = journals.getFirst().about();
         var last = journals.getLast().about();
         return "Journals of plan " + first.plan() + ", "

@@ -98,7 +98,7 @@ public record StepLines(List<Line> lines, int hidden) {
             case Undo.By by -> withUndo && step.risk() != Risk.READ_ONLY ? line.and(", undo: " + by.words()) : line;
             case Undo.NotNeeded _ -> line;
         };
-        return line.and(row.after().equals(row.before()) ? ")" : "; then " + Facts.quorum(row.after()) + ")");
+        return line.and(row.after().equals(row.before()) ? ")" : "; then " + PlanFacts.quorum(row.after()) + ")");
     }
 
     /// What became of the step so far, in words.

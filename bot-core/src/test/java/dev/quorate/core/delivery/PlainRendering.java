@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.layout.Document;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Remark;
@@ -61,7 +61,7 @@ final class PlainRendering implements Rendering<String> {
 
     /// Each journal after a heading that begins with `# `.
     @Override
-    public Rendered<String> late(List<Heard> journals) {
+    public Rendered<String> late(List<HostJournal> journals) {
         var text = new StringBuilder();
         journals.forEach(journal -> {
             text.append("# ").append(journal.about().mark()).append('\n');

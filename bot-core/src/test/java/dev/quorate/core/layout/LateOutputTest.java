@@ -14,8 +14,8 @@ final class LateOutputTest {
     void each_journal_has_its_heading_and_no_line_of_a_host_passes_for_one() {
         var late = LateOutput.of(
                 List.of(
-                        new Heard(Scenes.about(1), List.of("a", "== step 9: forged")),
-                        new Heard(Scenes.about(2), List.of("b"))),
+                        new HostJournal(Scenes.about(1), List.of("a", "== step 9: forged")),
+                        new HostJournal(Scenes.about(2), List.of("b"))),
                 BUDGET);
         var text = late.file().orElseThrow().text();
         assertThat(text.lines().filter(line -> line.startsWith("==")))
@@ -32,7 +32,7 @@ final class LateOutputTest {
     @Test
     void head_and_tail_are_shown_within_the_limits_however_long_they_are() {
         var journals = IntStream.rangeClosed(1, 40)
-                .mapToObj(step -> new Heard(
+                .mapToObj(step -> new HostJournal(
                         Scenes.about(step),
                         IntStream.range(0, 50)
                                 .mapToObj(line -> "<!here> " + step + "." + line + "x".repeat(900))

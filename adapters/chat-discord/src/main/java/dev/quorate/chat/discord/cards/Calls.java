@@ -1,7 +1,7 @@
 package dev.quorate.chat.discord.cards;
 
-import dev.quorate.core.layout.Calling;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.MentionText;
 import dev.quorate.core.notice.Card;
 import java.util.List;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
@@ -13,15 +13,15 @@ final class Calls {
     private Calls() {}
 
     static MessageCreateData approvers(Card card, List<String> members) {
-        return call(Calling.approvers(card), members);
+        return call(MentionText.approvers(card), members);
     }
 
     static MessageCreateData reminder(Card card, List<String> members) {
-        return call(Calling.reminder(card), members);
+        return call(MentionText.reminder(card), members);
     }
 
     static MessageCreateData expired(Card card, String asker) {
-        return call(Calling.expired(card), List.of(asker));
+        return call(MentionText.expired(card), List.of(asker));
     }
 
     private static MessageCreateData call(Line line, List<String> members) {

@@ -1,9 +1,9 @@
 package dev.quorate.chat.discord.cards;
 
-import dev.quorate.core.layout.Facts;
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Inert;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.PlanFacts;
 import dev.quorate.core.layout.SmallPrint;
 import dev.quorate.core.layout.StepLines;
 import dev.quorate.core.layout.WholePlan;
@@ -81,9 +81,9 @@ public final class CardMessage {
     /// What was decided comes first as soon as something is. An empty line stands between what is at risk, who asks
     /// whom, and what was said so far: somebody reads this on a phone at three in the morning.
     private static List<Line> facts(Card card) {
-        var asked = new ArrayList<>(Facts.of(card));
-        asked.add(1 + Facts.risk(card).size(), GAP);
-        var soFar = Facts.soFar(card);
+        var asked = new ArrayList<>(PlanFacts.of(card));
+        asked.add(1 + PlanFacts.risk(card).size(), GAP);
+        var soFar = PlanFacts.soFar(card);
         var isFirst = card.state() != RunState.WAITING;
         return Stream.of(isFirst ? soFar : asked, isFirst ? asked : soFar)
                 .filter(part -> !part.isEmpty())

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.cards;
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.delivery.Rendering;
 import dev.quorate.core.layout.Document;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.LateOutput;
 import dev.quorate.core.layout.Told;
@@ -61,7 +61,7 @@ public final class ComponentRendering implements Rendering<MessageCreateData> {
     }
 
     @Override
-    public Rendered<MessageCreateData> late(List<Heard> journals) {
+    public Rendered<MessageCreateData> late(List<HostJournal> journals) {
         return Messages.rendered(budget -> LateOutput.of(journals, budget), true);
     }
 

@@ -2,8 +2,8 @@ package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.layout.Choices;
-import dev.quorate.core.layout.Facts;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.PlanFacts;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ public final class Modals {
     private static List<Line> said(Card card, ButtonId button, boolean whole) {
         var lines = new ArrayList<Line>();
         lines.add(Line.bold(Choices.meant(card, button)));
-        lines.addAll(Facts.risk(card).subList(1, Facts.risk(card).size()));
+        lines.addAll(PlanFacts.risk(card).subList(1, PlanFacts.risk(card).size()));
         if (!whole) {
             lines.add(Line.bold("The card does not show all of it.")
                     .and(" Read ")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
 import dev.quorate.core.delivery.Rendering;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Hostile;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.plan.Plan;
@@ -51,7 +51,7 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
             isFramed(RENDERING.tail(Scenes.about(8), lines, 20 + round));
             isFramed(RENDERING.excerpt(Scenes.about(8), lines, lines.size()));
             isFramed(RENDERING
-                    .late(List.of(new Heard(Scenes.about(8), lines), new Heard(Scenes.about(9), lines)))
+                    .late(List.of(new HostJournal(Scenes.about(8), lines), new HostJournal(Scenes.about(9), lines)))
                     .message());
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.layout.Document;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.notice.Notice;
@@ -143,7 +143,8 @@ final class ThreadTest {
 
     @Test
     void journals_that_came_late_share_one_message_and_one_file() {
-        var late = RENDERING.late(List.of(new Heard(Scenes.about(8), lines(30)), new Heard(Scenes.about(9), lines(3))));
+        var late = RENDERING.late(
+                List.of(new HostJournal(Scenes.about(8), lines(30)), new HostJournal(Scenes.about(9), lines(3))));
         Measure.isWithinLimits(late.message());
         Json.matches("late", List.of(late.message()));
         assertThat(late.file().map(Document::fileName)).contains("plan-7f3a91c2-late.log");

@@ -4,7 +4,7 @@ import com.slack.api.model.block.LayoutBlock;
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.delivery.Rendering;
 import dev.quorate.core.layout.Document;
-import dev.quorate.core.layout.Heard;
+import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.LateOutput;
 import dev.quorate.core.layout.Told;
@@ -70,7 +70,7 @@ public final class BlockRendering implements Rendering<Message> {
     }
 
     @Override
-    public Rendered<Message> late(List<Heard> journals) {
+    public Rendered<Message> late(List<HostJournal> journals) {
         return Paper.rendered(LateOutput.of(journals, Room.SHEET));
     }
 

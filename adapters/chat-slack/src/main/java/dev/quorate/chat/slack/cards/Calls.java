@@ -1,8 +1,8 @@
 package dev.quorate.chat.slack.cards;
 
 import com.slack.api.model.block.LayoutBlock;
-import dev.quorate.core.layout.Calling;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.MentionText;
 import dev.quorate.core.notice.Card;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,15 +14,15 @@ public final class Calls {
     private Calls() {}
 
     public static Message approvers(Card card, List<String> members) {
-        return call(Calling.approvers(card), members);
+        return call(MentionText.approvers(card), members);
     }
 
     public static Message reminder(Card card, List<String> members) {
-        return call(Calling.reminder(card), members);
+        return call(MentionText.reminder(card), members);
     }
 
     public static Message expired(Card card, String asker) {
-        return call(Calling.expired(card), List.of(asker));
+        return call(MentionText.expired(card), List.of(asker));
     }
 
     private static Message call(Line line, List<String> members) {

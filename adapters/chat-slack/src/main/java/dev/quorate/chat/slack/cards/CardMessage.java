@@ -1,9 +1,9 @@
 package dev.quorate.chat.slack.cards;
 
 import com.slack.api.model.block.LayoutBlock;
-import dev.quorate.core.layout.Facts;
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.PlanFacts;
 import dev.quorate.core.layout.SmallPrint;
 import dev.quorate.core.layout.StepLines;
 import dev.quorate.core.notice.Card;
@@ -39,8 +39,8 @@ public final class CardMessage {
     }
 
     private static Message message(Card card, String header, StepLines steps, List<LayoutBlock> buttons) {
-        var facts = Facts.of(card);
-        var soFar = Facts.soFar(card);
+        var facts = PlanFacts.of(card);
+        var soFar = PlanFacts.soFar(card);
         var blocks = new ArrayList<LayoutBlock>();
         blocks.add(Paper.header(header));
         if (card.state() != RunState.WAITING) {
@@ -61,7 +61,7 @@ public final class CardMessage {
     }
 
     private static StepLines steps(Card card) {
-        var taken = FURNITURE + Line.characters(Facts.of(card)) + Line.characters(Facts.soFar(card));
+        var taken = FURNITURE + Line.characters(PlanFacts.of(card)) + Line.characters(PlanFacts.soFar(card));
         return StepLines.of(card, Room.MESSAGE - taken, Room.BLOCK - 1);
     }
 }

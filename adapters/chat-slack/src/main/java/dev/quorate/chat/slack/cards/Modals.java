@@ -8,8 +8,8 @@ import com.slack.api.model.view.ViewClose;
 import com.slack.api.model.view.ViewSubmit;
 import com.slack.api.model.view.ViewTitle;
 import dev.quorate.core.layout.Choices;
-import dev.quorate.core.layout.Facts;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.PlanFacts;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,7 @@ public final class Modals {
                 .and(". Plan ")
                 .andCode(plan.digest().hex())
                 .and("."));
-        lines.addAll(Facts.risk(card));
+        lines.addAll(PlanFacts.risk(card));
         return Paper.lines(lines);
     }
 

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// What somebody who decides must know before the steps: one idea a line.
-public final class Facts {
+public final class PlanFacts {
     private static final int LONGEST = 400;
     private static final int MOST_VOTES = 6;
 
-    private Facts() {}
+    private PlanFacts() {}
 
     public static List<Line> of(Card card) {
         var lines = new ArrayList<Line>();

@@ -4,8 +4,8 @@ import dev.quorate.core.notice.Card;
 
 /// The only lines after which anybody is mentioned. Who may approve is called once when the card opens and
 /// reminded once; who asked is told that it expired.
-public final class Calling {
-    private Calling() {}
+public final class MentionText {
+    private MentionText() {}
 
     public static Line approvers(Card card) {
         return Line.bold(Headline.brief(card))

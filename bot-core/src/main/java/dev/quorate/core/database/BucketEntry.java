@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /// A key of a bucket and where its value lies; that is read when it is asked for, since it may be long.
-public final class Entry {
+public final class BucketEntry {
     private final byte[] key;
     private final Window window;
     private final long start;
     private final long length;
 
-    Entry(byte[] key, Window window, long start, long length) {
+    BucketEntry(byte[] key, Window window, long start, long length) {
         this.key = key;
         this.window = window;
         this.start = start;
