@@ -7,10 +7,10 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.runbooks.building.Newcomer;
-import dev.quorate.runbooks.building.Plans;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Situation;
+import dev.quorate.runbooks.steps.JoiningHost;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.Optional;
 
 /// Makes a voter of a host that was never a member: its unit is installed and configured and has no data.
@@ -37,30 +37,31 @@ public final class AddMember implements Runbook {
         return Plans.withQuorum(ask, seen, now -> planFor(now, ask.word("NAME"), ask.address("ADDRESS")));
     }
 
-    private static Planned planFor(Situation now, String name, Address address) {
-        var saying = new Saying("I did not plan to add " + name + " at " + address + ".");
-        return taken(now, saying, name)
+    private static Planned planFor(PlanContext now, String name, Address address) {
+        var refusals = new Refusals("I did not plan to add " + name + " at " + address + ".");
+        return taken(now, refusals, name)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> new Newcomer(now, saying, address)
+                .orElseGet(() -> new JoiningHost(now, refusals, address)
                         .joining(
                                 Optional.of(name),
-                                joining -> Newcomer.notAProxy(joining.place()).isEmpty()
-                                        ? saying.no(
-                                                "It is a proxy: its data directory holds `proxy`.",
-                                                "Ask `promote proxy " + address + "`.")
-                                        : Growth.plan(
-                                                now,
-                                                "add member " + name + " at " + address + " in "
-                                                        + now.ask().cluster(),
-                                                Growth.renaming(joining, name),
-                                                joining)));
+                                joining ->
+                                        JoiningHost.notAProxy(joining.place()).isEmpty()
+                                                ? refusals.no(
+                                                        "It is a proxy: its data directory holds `proxy`.",
+                                                        "Ask `promote proxy " + address + "`.")
+                                                : Growth.plan(
+                                                        now,
+                                                        "add member " + name + " at " + address + " in "
+                                                                + now.ask().cluster(),
+                                                        Growth.renaming(joining, name),
+                                                        joining)));
     }
 
-    private static Optional<Refusal> taken(Situation now, Saying saying, String name) {
+    private static Optional<Refusal> taken(PlanContext now, Refusals refusals, String name) {
         return now.health().members().stream()
                 .filter(member -> member.name().equals(name))
                 .findFirst()
-                .map(member -> saying.no(
+                .map(member -> refusals.no(
                         "Member " + member.id() + " at " + member.where() + " has that name.", "Use another name."));
     }
 }

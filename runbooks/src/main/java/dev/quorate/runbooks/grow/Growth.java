@@ -4,9 +4,9 @@ import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
-import dev.quorate.runbooks.building.Joining;
-import dev.quorate.runbooks.building.Situation;
-import dev.quorate.runbooks.building.Surroundings;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.PlanContext;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +15,7 @@ import java.util.List;
 final class Growth {
     private Growth() {}
 
-    static Plan plan(Situation now, String title, List<String> remarks, Joining joining) {
+    static Plan plan(PlanContext now, String title, List<String> remarks, Joining joining) {
         var voters = now.health().voters().size() + 1;
         Check stranger = new ClusterCheck.NobodyAt(joining.peerUrl());
         var steps = new ArrayList<Step>();
@@ -26,7 +26,7 @@ final class Growth {
         steps.addAll(joining.tidy());
         var all = new ArrayList<>(remarks);
         now.forecast(steps).warning().ifPresent(warning -> all.add(warning + ": add another one"));
-        all.addAll(Surroundings.of(now.seen()));
+        all.addAll(HostWarnings.of(now.seen()));
         return now.plan(title, List.of(joining.place().focus()), all, steps);
     }
 

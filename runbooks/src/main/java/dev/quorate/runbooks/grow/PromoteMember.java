@@ -16,12 +16,12 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.runbooks.building.Learners;
-import dev.quorate.runbooks.building.Plans;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Situation;
-import dev.quorate.runbooks.building.Surroundings;
-import dev.quorate.runbooks.building.Verifying;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Learners;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,32 +52,32 @@ public final class PromoteMember implements Runbook {
         });
     }
 
-    private static Planned planFor(Situation now, Member learner) {
-        var saying = new Saying("I did not plan to promote " + learner.where() + " (" + learner.id() + ").");
-        return voter(saying, learner)
-                .or(() -> new Learners(now, saying).notReady(learner))
-                .or(() -> guarded(now, saying, learner.peerUrls().getFirst()))
+    private static Planned planFor(PlanContext now, Member learner) {
+        var refusals = new Refusals("I did not plan to promote " + learner.where() + " (" + learner.id() + ").");
+        return voter(refusals, learner)
+                .or(() -> new Learners(now, refusals).notReady(learner))
+                .or(() -> guarded(now, refusals, learner.peerUrls().getFirst()))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> plan(now, learner));
     }
 
-    private static Optional<Refusal> voter(Saying saying, Member member) {
+    private static Optional<Refusal> voter(Refusals refusals, Member member) {
         return member.voter()
-                ? Optional.of(saying.no("It has its vote already.", "Ask `members` to see who votes."))
+                ? Optional.of(refusals.no("It has its vote already.", "Ask `members` to see who votes."))
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> guarded(Situation now, Saying saying, Url url) {
+    private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, Url url) {
         return Guard.objection(new Change.Promote(url), now.health(), url)
-                .map(objection -> saying.no(objection.why(), objection.instead()));
+                .map(objection -> refusals.no(objection.why(), objection.instead()));
     }
 
-    private static Planned plan(Situation now, Member learner) {
+    private static Planned plan(PlanContext now, Member learner) {
         var healthy = now.health().healthyVoters().size() + 1;
         var steps = List.of(
                 now.backup(),
                 promote(learner),
-                Verifying.that(
+                VerifySteps.that(
                         now.ask(),
                         "Verify that " + healthy + " voters are healthy",
                         new ClusterCheck.HealthyVoters(healthy),
@@ -88,7 +88,7 @@ public final class PromoteMember implements Runbook {
                 .forEach(member -> remarks.add(member.where() + " stays down and counts: ask `replace member "
                         + member.where() + "` next, or `remove member " + member.where() + "`"));
         now.forecast(steps).warning().ifPresent(remarks::add);
-        remarks.addAll(Surroundings.of(now.seen()));
+        remarks.addAll(HostWarnings.of(now.seen()));
         return now.plan("promote member " + learner.where() + " in " + now.ask().cluster(), List.of(), remarks, steps);
     }
 

@@ -6,10 +6,10 @@ import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.runbooks.building.Newcomer;
-import dev.quorate.runbooks.building.Plans;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Situation;
+import dev.quorate.runbooks.steps.JoiningHost;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,13 +37,13 @@ public final class PromoteProxy implements Runbook {
         return Plans.withQuorum(ask, seen, now -> planFor(now, ask.address("ADDRESS")));
     }
 
-    private static Planned planFor(Situation now, Address address) {
-        var saying = new Saying("I did not plan to promote " + address + ".");
-        var newcomer = new Newcomer(now, saying, address);
+    private static Planned planFor(PlanContext now, Address address) {
+        var refusals = new Refusals("I did not plan to promote " + address + ".");
+        var newcomer = new JoiningHost(now, refusals, address);
         return newcomer.joining(
                 Optional.empty(),
-                joining -> Newcomer.notAProxy(joining.place())
-                        .<Planned>map(why -> saying.no(
+                joining -> JoiningHost.notAProxy(joining.place())
+                        .<Planned>map(why -> refusals.no(
                                 why, "For a host that was never a member ask `add member NAME at " + address + "`."))
                         .orElseGet(() -> Growth.plan(
                                 now,

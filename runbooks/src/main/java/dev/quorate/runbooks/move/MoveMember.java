@@ -14,17 +14,17 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
-import dev.quorate.runbooks.building.DataGuards;
-import dev.quorate.runbooks.building.HostGuards;
-import dev.quorate.runbooks.building.Joining;
-import dev.quorate.runbooks.building.Newcomer;
-import dev.quorate.runbooks.building.Plans;
-import dev.quorate.runbooks.building.Retiring;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Situation;
-import dev.quorate.runbooks.building.Surroundings;
-import dev.quorate.runbooks.building.Verifying;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.JoiningHost;
+import dev.quorate.runbooks.steps.MemberRemoval;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,14 +63,15 @@ public final class MoveMember implements Runbook {
         });
     }
 
-    private static Planned planFor(Situation now, Member old, Address address) {
-        var saying = new Saying("I did not plan to move " + old.where() + " (" + old.id() + ") to " + address + ".");
+    private static Planned planFor(PlanContext now, Member old, Address address) {
+        var refusals =
+                new Refusals("I did not plan to move " + old.where() + " (" + old.id() + ") to " + address + ".");
         if (!now.health().healthy(old) || old.learner()) {
             return old.learner()
-                    ? saying.no(
+                    ? refusals.no(
                             "It is a learner and has no vote to move.",
                             "Ask `remove member " + old.where() + "`, then `add member NAME at " + address + "`.")
-                    : saying.no(
+                    : refusals.no(
                             "It is not healthy: "
                                     + (now.health().health().get(old.id()) instanceof ClusterHealth.Down(var why)
                                             ? why
@@ -79,25 +80,25 @@ public final class MoveMember implements Runbook {
                             "Ask `replace member " + old.where() + "` to bring it back on its own host.");
         }
         if (now.heirOf(old).isEmpty()) {
-            return saying.no(
+            return refusals.no(
                     "It is the only healthy voter, and whoever would lead after it has no id yet.",
                     "Ask `add member NAME at " + address + "`, and when that is done `remove member " + old.where()
                             + "`.");
         }
-        return Workplace.at(old.peerUrls().getFirst().address(), now.seen(), saying, place -> {
-            var guards = new HostGuards(saying, now.seen(), place);
-            return new DataGuards(saying, now)
+        return EtcdHost.at(old.peerUrls().getFirst().address(), now.seen(), refusals, place -> {
+            var guards = new HostGuards(refusals, now.seen(), place);
+            return new DataGuards(refusals, now)
                     .unlike(old)
                     .or(guards::unit)
                     .or(guards::directory)
                     .or(() -> guards.logOf(old.id(), now.health().id()))
                     .<Planned>map(refusal -> refusal)
-                    .orElseGet(() -> new Newcomer(now, saying, address)
+                    .orElseGet(() -> new JoiningHost(now, refusals, address)
                             .joining(Optional.empty(), joining -> plan(now, old, place, joining)));
         });
     }
 
-    private static Plan plan(Situation now, Member old, Workplace place, Joining joining) {
+    private static Plan plan(PlanContext now, Member old, EtcdHost place, Joining joining) {
         var voters = now.health().voters().size();
         var all = new ClusterCheck.AllHealthy(voters + 1, now.health().revision());
         Check stranger = new ClusterCheck.NobodyAt(joining.peerUrl());
@@ -107,14 +108,14 @@ public final class MoveMember implements Runbook {
         steps.addAll(joining.toVoter());
         steps.add(now.verifyHealth(voters + 1));
         steps.addAll(joining.tidy());
-        steps.add(Verifying.sameData(now.ask(), voters + 1));
-        steps.addAll(new Retiring(now, old, Optional.of(place)).removingLeader(all));
+        steps.add(VerifySteps.sameData(now.ask(), voters + 1));
+        steps.addAll(new MemberRemoval(now, old, Optional.of(place)).removingLeader(all));
         steps.add(now.verifyHealth(voters));
         return now.plan(
                 "move member " + old.where() + " to " + joining.place().address() + " in "
                         + now.ask().cluster(),
                 List.of(joining.place().focus(), place.focus()),
-                Surroundings.of(now.seen()),
+                HostWarnings.of(now.seen()),
                 steps);
     }
 }

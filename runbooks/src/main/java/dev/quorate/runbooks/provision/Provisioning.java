@@ -20,13 +20,13 @@ public final class Provisioning {
     private final ClusterState seen;
     private final ClusterHealth.Clear health;
     private final NewHost host;
-    private final Refusals refusals;
+    private final ProvisionRefusals refusals;
 
     private Provisioning(ClusterState seen, ClusterHealth.Clear health, NewHost host) {
         this.seen = seen;
         this.health = health;
         this.host = host;
-        this.refusals = new Refusals(seen.name(), host);
+        this.refusals = new ProvisionRefusals(seen.name(), host);
     }
 
     /// A rendering, or why there is none.
@@ -41,10 +41,11 @@ public final class Provisioning {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear
             when pinned.filter(id -> !id.equals(clear.id())).isPresent() ->
-                new Unfit(new Refusals(seen.name(), host).otherCluster(clear.id(), pinned.get()));
+                new Unfit(new ProvisionRefusals(seen.name(), host).otherCluster(clear.id(), pinned.get()));
             case ClusterHealth.Clear clear -> new Provisioning(seen, clear, host).answer();
-            case ClusterHealth.NoQuorum(var findings) -> new Unfit(new Refusals(seen.name(), host).noQuorum(findings));
-            case ClusterHealth.Blind(var reasons) -> new Unfit(new Refusals(seen.name(), host).blind(reasons));
+            case ClusterHealth.NoQuorum(var findings) ->
+                new Unfit(new ProvisionRefusals(seen.name(), host).noQuorum(findings));
+            case ClusterHealth.Blind(var reasons) -> new Unfit(new ProvisionRefusals(seen.name(), host).blind(reasons));
         };
     }
 
@@ -142,6 +143,6 @@ public final class Provisioning {
     }
 
     private List<String> remarks() {
-        return new Remarks(seen, host, own(), clientPorts(), peerPorts()).list();
+        return new ProvisionRemarks(seen, host, own(), clientPorts(), peerPorts()).list();
     }
 }

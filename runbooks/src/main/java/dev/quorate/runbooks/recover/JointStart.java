@@ -13,11 +13,11 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.runbooks.building.Hosts;
-import dev.quorate.runbooks.building.SecondGeneration;
-import dev.quorate.runbooks.building.Surroundings;
-import dev.quorate.runbooks.building.Verifying;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.SecondGeneration;
+import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,15 +28,15 @@ record JointStart(Ask ask, Wreck wreck) {
     Plan plan(List<Survivor> survivors) {
         var steps = new ArrayList<Step>();
         var empty = heldDown(survivors);
-        empty.forEach(place -> steps.add(Hosts.fence(place, Risk.DISASTER, new Check.Anything())));
+        empty.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
         survivors.forEach(one -> steps.add(start(one.place())));
         var voters = (int)
                 survivors.stream().filter(one -> !one.isLearner(wreck.seen())).count();
-        steps.add(Verifying.that(
+        steps.add(VerifySteps.that(
                 ask, "Verify that " + voters + " voters are healthy", new ClusterCheck.HealthyVoters(voters), 120));
-        steps.add(Verifying.sameData(ask, voters));
+        steps.add(VerifySteps.sameData(ask, voters));
         empty.forEach(place ->
-                steps.add(Hosts.unmaskUnchanged(place, new ClusterCheck.HealthyVoters(voters), Risk.DISASTER)));
+                steps.add(HostSteps.unmaskUnchanged(place, new ClusterCheck.HealthyVoters(voters), Risk.DISASTER)));
         return new Plan(
                 "start all members of " + ask.cluster() + " that have their data",
                 ask,
@@ -46,7 +46,7 @@ record JointStart(Ask ask, Wreck wreck) {
                 Fingerprint.of(wreck.seen()),
                 wreck.arithmetic(),
                 Stream.concat(survivors.stream().map(Survivor::place), empty.stream())
-                        .map(Workplace::focus)
+                        .map(EtcdHost::focus)
                         .toList(),
                 remarks(survivors),
                 steps);
@@ -55,7 +55,7 @@ record JointStart(Ask ask, Wreck wreck) {
     /// Members without data whom systemd starts. Together with members that lag they could be a majority and elect
     /// one of those, before the one with all data is up; what only that one has would be overwritten. They stay
     /// down until the others have a quorum.
-    private List<Workplace> heldDown(List<Survivor> survivors) {
+    private List<EtcdHost> heldDown(List<Survivor> survivors) {
         var whole = survivors.stream()
                 .filter(one -> survivors.stream().noneMatch(other -> other.hasCommittedWhatIsMissingOn(one)))
                 .toList();
@@ -83,7 +83,7 @@ record JointStart(Ask ask, Wreck wreck) {
             remarks.add(SecondGeneration.ofStoppedHosts(version(survivors)));
         }
         remarks.addAll(wreck.remarks());
-        remarks.addAll(Surroundings.of(wreck.seen()));
+        remarks.addAll(HostWarnings.of(wreck.seen()));
         return remarks;
     }
 
@@ -99,7 +99,7 @@ record JointStart(Ask ask, Wreck wreck) {
 
     /// Work on a host of a cluster without quorum is a disaster's by its guards; what it can hurt is nothing
     /// here.
-    private Step start(Workplace place) {
+    private Step start(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(

@@ -2,16 +2,16 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.runbooks.building.Saying;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Optional;
 
 /// A learner that has the data. etcd ends with a panic when it is told to go on alone from a learner's data, but its
 /// database makes a new cluster as a snapshot does.
-record LoneLearner(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
+record LoneLearner(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
     Optional<Refusal> refusal() {
         return chosen.isLearner(wreck.seen())
-                ? Optional.of(saying.no(
+                ? Optional.of(refusals.no(
                         chosen.place().address() + " was a learner, and etcd panics when a learner is started alone"
                                 + " (`removed all voters`). " + chosen.holds() + ".",
                         "Its database makes a new cluster. Stop etcd on every host of " + ask.cluster() + ", then on "

@@ -19,40 +19,40 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.runbooks.building.HostGuards;
-import dev.quorate.runbooks.building.Hosts;
-import dev.quorate.runbooks.building.Joining;
-import dev.quorate.runbooks.building.Overrides;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.SecondGeneration;
-import dev.quorate.runbooks.building.Stamp;
-import dev.quorate.runbooks.building.Surroundings;
-import dev.quorate.runbooks.building.Verifying;
-import dev.quorate.runbooks.building.VersionTraps;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.Overrides;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.SecondGeneration;
+import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.VerifySteps;
+import dev.quorate.runbooks.steps.VersionTraps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// One survivor starts alone with force-new-cluster, the setting goes at once, and the others join it anew,
 /// one after the other, as learners first.
-record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
+record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
     Planned plan() {
-        return new LoneLearner(ask, wreck, saying, chosen)
+        return new LoneLearner(ask, wreck, refusals, chosen)
                 .refusal()
                 .or(this::room)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Overrides.standingAlone(saying, chosen.place(), Stamp.of(wreck.seen()))
+                .orElseGet(() -> Overrides.standingAlone(refusals, chosen.place(), Stamp.of(wreck.seen()))
                         .asPlan(forced -> joined(forced, others(), List.of())));
     }
 
     /// Overrides of one newcomer after the other: any of them may be impossible.
-    private Planned joined(Overrides forced, List<Workplace> left, List<Joining> joining) {
+    private Planned joined(Overrides forced, List<EtcdHost> left, List<Joining> joining) {
         if (left.isEmpty()) {
             return plan(forced, joining);
         }
         var next = left.getFirst();
-        return Newcomers.after(wreck, chosen, joining).overrides(saying, next).asPlan(overrides -> {
+        return Newcomers.after(wreck, chosen, joining).overrides(refusals, next).asPlan(overrides -> {
             var more = new ArrayList<>(joining);
             more.add(new Joining(
                     next,
@@ -76,7 +76,7 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
                         .toList();
     }
 
-    private List<Workplace> others() {
+    private List<EtcdHost> others() {
         return wreck.places().stream()
                 .filter(place -> !place.address().equals(at()))
                 .toList();
@@ -85,9 +85,9 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
     private Optional<Refusal> room() {
         return others().stream()
                 .flatMap(place ->
-                        new HostGuards(saying, wreck.seen(), place).roomFor(version(), databaseBytes()).stream())
+                        new HostGuards(refusals, wreck.seen(), place).roomFor(version(), databaseBytes()).stream())
                 .findFirst()
-                .or(() -> new HostGuards(saying, wreck.seen(), chosen.place()).roomForCopy(wreck.generation()));
+                .or(() -> new HostGuards(refusals, wreck.seen(), chosen.place()).roomForCopy(wreck.generation()));
     }
 
     /// Of the chosen one, whose data all others get: what its files take without the two empty log segments.
@@ -97,20 +97,20 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
 
     private Plan plan(Overrides forced, List<Joining> joining) {
         var steps = new ArrayList<Step>();
-        var all = new ArrayList<Workplace>();
+        var all = new ArrayList<EtcdHost>();
         all.add(chosen.place());
         all.addAll(others());
-        founders().forEach(place -> steps.add(Hosts.disable(place, Risk.DISASTER)));
+        founders().forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
         steps.add(fenceChosen());
-        others().forEach(place -> steps.add(Hosts.fence(place, Risk.DISASTER, new Check.Anything())));
+        others().forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
         var rivals = rivals();
         if (!rivals.isEmpty()) {
-            steps.add(Verifying.that(
+            steps.add(VerifySteps.that(
                     ask, "Compare all logs, now that nobody writes", new DataCheck.HoldsMost(at(), rivals), 120));
         }
-        steps.add(Hosts.copy(chosen.place(), copySuffix(), Risk.DISASTER));
+        steps.add(HostSteps.copy(chosen.place(), copySuffix(), Risk.DISASTER));
         if (isOld()) {
-            steps.add(Hosts.backUp(
+            steps.add(HostSteps.backUp(
                     chosen.place(),
                     Stamp.suffix(wreck.seen()),
                     new HostCheck.Fenced(at(), chosen.place().unit().name()),
@@ -123,12 +123,12 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
                     voters == 1 && !version().hasLearners()
                             ? newcomer.toSecondVoter(chosen.log().member())
                             : newcomer.toVoterAgain());
-            steps.add(Verifying.allHealthy(ask, ++voters, 0, 60));
+            steps.add(VerifySteps.allHealthy(ask, ++voters, 0, 60));
             steps.addAll(newcomer.tidy());
             if (founders().contains(newcomer.place())) {
-                steps.add(Hosts.enable(newcomer.place()));
+                steps.add(HostSteps.enable(newcomer.place()));
             }
-            var compared = Verifying.sameData(ask, voters);
+            var compared = VerifySteps.sameData(ask, voters);
             steps.add(
                     voters > joining.size()
                             ? compared
@@ -142,7 +142,7 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
                 wreck.seen().at(),
                 Fingerprint.of(wreck.seen()),
                 wreck.arithmetic(),
-                all.stream().map(Workplace::focus).toList(),
+                all.stream().map(EtcdHost::focus).toList(),
                 remarks(steps),
                 steps);
     }
@@ -151,13 +151,13 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
     private Step fenceChosen() {
         var anything = new Check.Anything();
         return Outdone.by(ask, wreck).isPresent() || wreck.isOutvoted(wreck.survivors())
-                ? Hosts.hold(chosen.place(), Risk.DISASTER, anything)
-                : Hosts.fence(chosen.place(), Risk.DISASTER, anything);
+                ? HostSteps.hold(chosen.place(), Risk.DISASTER, anything)
+                : HostSteps.fence(chosen.place(), Risk.DISASTER, anything);
     }
 
     /// Hosts that a boot in the middle of this would make a majority beside the chosen one, for a mask ends with the
     /// boot: with their old logs they are the old cluster, and with empty disks they found one under the old ids.
-    private List<Workplace> founders() {
+    private List<EtcdHost> founders() {
         var found = others().stream()
                 .filter(place -> place.unit().startsAtBoot())
                 .filter(place -> hasLog(place) || canFound(place.unit()))
@@ -165,7 +165,7 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
         return 2 * found.size() > wreck.arithmetic().seats().size() ? found : List.of();
     }
 
-    private static boolean hasLog(Workplace place) {
+    private static boolean hasLog(EtcdHost place) {
         return place.host().facts().data().flatMap(HostView.DataDirectory::wal).isPresent();
     }
 
@@ -183,7 +183,7 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
         var url = wreck.peerUrl(place);
         var alone = new ClusterCheck.StandsAlone(chosen.log().member());
         var steps = new ArrayList<Step>();
-        steps.addAll(Hosts.override(place, forced, copied(place), Risk.DISASTER));
+        steps.addAll(HostSteps.override(place, forced, copied(place), Risk.DISASTER));
         steps.add(new Step(
                 "Start " + place.unit().name() + " on " + at() + " as a cluster of one",
                 Risk.DISASTER,
@@ -194,17 +194,17 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
                 putCopyBack(place),
                 120));
         if (!isOld()) {
-            steps.add(Verifying.that(
+            steps.add(VerifySteps.that(
                     ask,
                     "Wait until " + at() + " takes writes",
                     new DataCheck.WritesAlone(chosen.log().member()),
                     600));
         }
-        var tidying = Hosts.asBefore(place, forced, alone, Risk.CHANGING);
+        var tidying = HostSteps.asBefore(place, forced, alone, Risk.CHANGING);
         steps.addAll(tidying.subList(0, tidying.size() - 1));
         steps.add(tidying.getLast().sealing("what was written since the lone start is not in the copy"));
         if (!isOld()) {
-            steps.addAll(Hosts.startAnew(place, alone));
+            steps.addAll(HostSteps.startAnew(place, alone));
         }
         steps.add(new Step(
                 "Make sure that its peer URL is " + url,
@@ -215,12 +215,12 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
                 new ClusterCheck.PeerUrlIs(chosen.log().member(), url),
                 new Undo.NotNeeded(),
                 30));
-        steps.add(Hosts.verifyNextStart(place, url, chosen.log().cluster()));
+        steps.add(HostSteps.verifyNextStart(place, url, chosen.log().cluster()));
         return steps;
     }
 
     /// It may panic, or keep a member in its list; then it must not go on with force-new-cluster set.
-    private Undo putCopyBack(Workplace place) {
+    private Undo putCopyBack(EtcdHost place) {
         return new Undo.By(
                 "stop it, put the copy back, without what was written since",
                 List.of(
@@ -230,7 +230,7 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
                 new HostCheck.NothingAside(at(), place.data(), copySuffix()));
     }
 
-    private Check copied(Workplace place) {
+    private Check copied(EtcdHost place) {
         return new HostCheck.DataEntry(place.address(), place.data(), "member." + copySuffix() + ".sha256");
     }
 
@@ -263,7 +263,7 @@ record LoneStart(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
         remarks.add("clients that keep a watch cache (kube-apiserver is one) must be restarted afterwards");
         remarks.addAll(VersionTraps.remarks(List.of(version()), steps));
         remarks.addAll(wreck.remarks());
-        remarks.addAll(Surroundings.of(wreck.seen()));
+        remarks.addAll(HostWarnings.of(wreck.seen()));
         return remarks;
     }
 

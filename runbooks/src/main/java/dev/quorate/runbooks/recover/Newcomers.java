@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.runbooks.building.Bootstrap;
-import dev.quorate.runbooks.building.Joining;
-import dev.quorate.runbooks.building.Overrides;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Stamp;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.Bootstrap;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.Overrides;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.Stamp;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,9 +19,9 @@ record Newcomers(Wreck wreck, List<Bootstrap.Seat> seats) {
         return new Newcomers(wreck, seats);
     }
 
-    Overrides.Made overrides(Saying saying, Workplace place) {
+    Overrides.Made overrides(Refusals refusals, EtcdHost place) {
         var name = place.unit().memberName();
         return Overrides.joining(
-                saying, place, new Bootstrap(seats, name, List.of(wreck.peerUrl(place))), Stamp.of(wreck.seen()));
+                refusals, place, new Bootstrap(seats, name, List.of(wreck.peerUrl(place))), Stamp.of(wreck.seen()));
     }
 }

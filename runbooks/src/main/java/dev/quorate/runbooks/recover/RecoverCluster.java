@@ -9,7 +9,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
-import dev.quorate.runbooks.building.Saying;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,18 +36,18 @@ public final class RecoverCluster implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        var saying = new Saying("I did not plan to recover " + ask.cluster() + ".");
+        var refusals = new Refusals("I did not plan to recover " + ask.cluster() + ".");
         return switch (seen.health()) {
-            case ClusterHealth.Blind(var reasons) -> saying.blind(reasons);
+            case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
             case ClusterHealth.Clear health ->
                 Outdone.by(ask, new Wreck(seen))
-                        .map(_ -> planFor(ask, new Wreck(seen), saying))
-                        .orElseGet(() -> healthy(ask, new Wreck(seen), health, saying));
-            case ClusterHealth.NoQuorum _ -> planFor(ask, new Wreck(seen), saying);
+                        .map(_ -> planFor(ask, new Wreck(seen), refusals))
+                        .orElseGet(() -> healthy(ask, new Wreck(seen), health, refusals));
+            case ClusterHealth.NoQuorum _ -> planFor(ask, new Wreck(seen), refusals);
         };
     }
 
-    private static Refusal healthy(Ask ask, Wreck wreck, ClusterHealth.Clear health, Saying saying) {
+    private static Refusal healthy(Ask ask, Wreck wreck, ClusterHealth.Clear health, Refusals refusals) {
         var why = "It has not lost its quorum: " + health.quorum().words() + ".";
         var named = wreck.named(ask.target("X"));
         return wreck.survivors().stream()
@@ -55,20 +55,20 @@ public final class RecoverCluster implements Runbook {
                 .filter(one -> one.extent().isEmpty()
                         && wreck.seen().answeringAs(one.log().member()).isEmpty())
                 .findFirst()
-                .map(one -> saying.no(
+                .map(one -> refusals.no(
                         why + " What " + one.place().address() + " holds could not be read.",
                         "If it may hold data that the others have lost, run `systemctl stop "
                                 + one.place().unit().name() + "` on it and ask again: then I compare."))
                 .orElseGet(() ->
-                        saying.no(why, "For a failed member ask `replace member X`; `health` shows who is down."));
+                        refusals.no(why, "For a failed member ask `replace member X`; `health` shows who is down."));
     }
 
-    private static Planned planFor(Ask ask, Wreck wreck, Saying saying) {
+    private static Planned planFor(Ask ask, Wreck wreck, Refusals refusals) {
         var lost = lost(ask, wreck);
-        return new WreckGuards(saying, wreck)
+        return new WreckGuards(refusals, wreck)
                 .refusal(lost)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> from(ask, wreck, saying));
+                .orElseGet(() -> from(ask, wreck, refusals));
     }
 
     private static Set<Address> lost(Ask ask, Wreck wreck) {
@@ -80,10 +80,10 @@ public final class RecoverCluster implements Runbook {
         return lost;
     }
 
-    private static Planned from(Ask ask, Wreck wreck, Saying saying) {
+    private static Planned from(Ask ask, Wreck wreck, Refusals refusals) {
         var named = wreck.named(ask.target("X"));
         if (named.size() != 1) {
-            return saying.no(
+            return refusals.no(
                     "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
                             + " of this cluster; there are " + wreck.hostList() + ".",
                     "Use an address.");
@@ -93,7 +93,7 @@ public final class RecoverCluster implements Runbook {
                 .filter(one -> one.place().address().equals(named.getFirst()))
                 .findFirst();
         if (chosen.isEmpty()) {
-            return saying.no(
+            return refusals.no(
                     named.getFirst() + " holds no data of a member.",
                     survivors.isEmpty()
                             ? "No host holds any: ask `restore cluster from SNAPSHOT`."
@@ -105,51 +105,51 @@ public final class RecoverCluster implements Runbook {
                                                     .toList()) + ".");
         }
         if (Outdone.by(ask, wreck).isPresent()) {
-            return new LoneStart(ask, wreck, saying, chosen.get()).plan();
+            return new LoneStart(ask, wreck, refusals, chosen.get()).plan();
         }
         var whole = survivors.stream().filter(one -> !one.crashes()).toList();
         if (!wreck.isMajority(whole) || wreck.isOutvoted(survivors)) {
-            return alone(ask, wreck, saying, chosen.get());
+            return alone(ask, wreck, refusals, chosen.get());
         }
         var unknown = survivors.stream().filter(one -> one.extent().isEmpty()).findFirst();
         if (unknown.isPresent() && whole.stream().allMatch(one -> one.equals(unknown.get()) || one.isEmpty())) {
             return notComparable(
-                    saying,
+                    refusals,
                     unknown.get(),
                     whole.stream().filter(Survivor::isEmpty).toList());
         }
         var started =
                 whole.stream().filter(one -> !one.place().unit().stopped()).toList();
         return wreck.isMajority(started)
-                ? startedInVain(started, wreck, saying)
+                ? startedInVain(started, wreck, refusals)
                 : new JointStart(ask, wreck).plan(whole);
     }
 
     /// The others give up their data for that of the chosen one, so nobody may have more than it has.
-    private static Planned alone(Ask ask, Wreck wreck, Saying saying, Survivor chosen) {
+    private static Planned alone(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
         var others = wreck.survivors().stream()
                 .filter(one -> !one.place().address().equals(chosen.place().address()))
                 .filter(one -> one.extent().isPresent())
                 .toList();
         if (chosen.extent().isEmpty() && !others.isEmpty()) {
-            return notComparable(saying, chosen, others);
+            return notComparable(refusals, chosen, others);
         }
         return others.stream()
                 .filter(one -> one.isAheadOf(chosen))
                 .findFirst()
-                .<Planned>map(more -> saying.no(
+                .<Planned>map(more -> refusals.no(
                         more.place().address() + " holds more than "
                                 + chosen.place().address() + ": " + more.amount() + ", against " + chosen.amount()
                                 + ".",
                         "Ask `recover cluster from " + more.place().address() + "`. If its data turns out to be"
                                 + " unusable, rename its `member` directory, keep it, and ask again."))
-                .orElseGet(() -> new LoneStart(ask, wreck, saying, chosen).plan());
+                .orElseGet(() -> new LoneStart(ask, wreck, refusals, chosen).plan());
     }
 
-    private static Refusal notComparable(Saying saying, Survivor chosen, List<Survivor> others) {
+    private static Refusal notComparable(Refusals refusals, Survivor chosen, List<Survivor> others) {
         var at = chosen.place().address();
         var unit = chosen.place().unit();
-        return saying.no(
+        return refusals.no(
                 "I cannot compare the data: " + chosen.line() + ", and "
                         + others.stream().map(Survivor::holds).collect(Collectors.joining(", ")) + ".",
                 unit.running()
@@ -160,8 +160,8 @@ public final class RecoverCluster implements Runbook {
     }
 
     /// Another start would change nothing, and forcing one of them would throw away what the others have.
-    private static Refusal startedInVain(List<Survivor> started, Wreck wreck, Saying saying) {
-        return saying.no(
+    private static Refusal startedInVain(List<Survivor> started, Wreck wreck, Refusals refusals) {
+        return refusals.no(
                 started.size() + " of " + wreck.arithmetic().seats().size()
                         + " members have their data and are started, on "
                         + started.stream()

@@ -18,13 +18,13 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
-import dev.quorate.runbooks.building.HostGuards;
-import dev.quorate.runbooks.building.Hosts;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Stamp;
-import dev.quorate.runbooks.building.Surroundings;
-import dev.quorate.runbooks.building.Verifying;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.VerifySteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 /// All hosts are stopped and their data set aside, each gets the snapshot and makes its part of a new cluster of
 /// it, and all start together. The token is fresh, so the new cluster has another id, which is known before: no old
 /// member that wakes up can talk to it.
-record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
+record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
     /// More than any cluster writes between two snapshots: no watcher may take an old revision for a new one.
     private static final long BUMP = 1_000_000_000;
 
@@ -44,14 +44,14 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
         return refusal(places)
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> genesis.<Planned>map(ids -> plan(places, ids))
-                        .orElseGet(() -> saying.no(
+                        .orElseGet(() -> refusals.no(
                                 "Two hosts have the same peer URL or would get the same name.",
                                 "Correct their settings, then ask again.")));
     }
 
-    private Optional<Refusal> refusal(List<Workplace> places) {
+    private Optional<Refusal> refusal(List<EtcdHost> places) {
         if (places.size() < wreck.memberHosts().size()) {
-            return Optional.of(saying.no(
+            return Optional.of(refusals.no(
                     "Not every host of it can be worked on: " + places.size() + " of "
                             + wreck.memberHosts().size() + " can.",
                     "Make all reachable, with etcd's unit installed; hosts that are gone for good come out of the"
@@ -60,34 +60,34 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
         var version = version(places);
         return places.stream()
                 .flatMap(place -> withoutTool(place)
-                        .or(() -> new HostGuards(saying, wreck.seen(), place).roomFor(version, snapshot.bytes()))
+                        .or(() -> new HostGuards(refusals, wreck.seen(), place).roomFor(version, snapshot.bytes()))
                         .stream())
                 .findFirst();
     }
 
     /// Found out after the fences, it would lengthen the outage.
-    private Optional<Refusal> withoutTool(Workplace place) {
+    private Optional<Refusal> withoutTool(EtcdHost place) {
         return place.host().facts().restorer().isPresent()
                 ? Optional.empty()
-                : Optional.of(saying.no(
+                : Optional.of(refusals.no(
                         place.address()
                                 + " has no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or"
                                 + " /opt/bin, and nothing else restores a snapshot.",
                         "Put the one of its etcd's version there, then ask again."));
     }
 
-    private Plan plan(List<Workplace> places, Genesis genesis) {
+    private Plan plan(List<EtcdHost> places, Genesis genesis) {
         var steps = new ArrayList<Step>();
-        places.forEach(place -> steps.add(Hosts.fence(place, Risk.DISASTER, new Check.Anything())));
-        places.forEach(place -> steps.add(Hosts.setAside(place, suffix(), Risk.DISASTER)));
+        places.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
+        places.forEach(place -> steps.add(HostSteps.setAside(place, suffix(), Risk.DISASTER)));
         places.forEach(place -> steps.add(send(place)));
         places.forEach(place -> steps.add(restore(place, log(place, genesis))));
-        places.forEach(place -> steps.add(Hosts.unmaskUnchanged(place, holds(place, genesis), Risk.DISASTER)));
+        places.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, holds(place, genesis), Risk.DISASTER)));
         steps.addAll(starts(places, genesis));
-        steps.add(Verifying.allHealthy(ask, places.size(), snapshot.revision() + bump(), 120));
-        places.forEach(place -> steps.add(Hosts.verifyNextStart(place, wreck.peerUrl(place), genesis.clusterId())));
+        steps.add(VerifySteps.allHealthy(ask, places.size(), snapshot.revision() + bump(), 120));
+        places.forEach(place -> steps.add(HostSteps.verifyNextStart(place, wreck.peerUrl(place), genesis.clusterId())));
         if (places.size() > 1) {
-            steps.add(Verifying.sameData(ask, places.size()));
+            steps.add(VerifySteps.sameData(ask, places.size()));
         }
         return new Plan(
                 "restore cluster " + ask.cluster() + " from " + snapshot.fileName(),
@@ -97,12 +97,12 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
                 wreck.seen().at(),
                 Fingerprint.of(wreck.seen()),
                 wreck.arithmetic(),
-                places.stream().map(Workplace::focus).toList(),
+                places.stream().map(EtcdHost::focus).toList(),
                 remarks(places, genesis),
                 steps);
     }
 
-    private Step send(Workplace place) {
+    private Step send(EtcdHost place) {
         var at = place.address();
         return new Step(
                 "Send the snapshot to " + at,
@@ -115,7 +115,7 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
                 1800);
     }
 
-    private Step restore(Workplace place, HostView.WalIdentity log) {
+    private Step restore(EtcdHost place, HostView.WalIdentity log) {
         var at = place.address();
         return new Step(
                 "Restore it on " + at + " as member " + log.member(),
@@ -141,24 +141,24 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
                 1800);
     }
 
-    private Check holds(Workplace place, Genesis genesis) {
+    private Check holds(EtcdHost place, Genesis genesis) {
         return new HostCheck.HoldsLog(place.address(), place.data(), log(place, genesis));
     }
 
     /// A majority serves clients, and what they write is nowhere else: once one is seen, nothing is taken back.
-    private List<Step> starts(List<Workplace> places, Genesis genesis) {
+    private List<Step> starts(List<EtcdHost> places, Genesis genesis) {
         var steps = new ArrayList<>(
                 places.stream().map(place -> start(place, genesis)).toList());
         var majority = places.size() / 2 + 1;
         steps.subList(majority, steps.size()).replaceAll(Step::forGood);
         steps.add(
                 majority,
-                Verifying.that(ask, "Verify that a majority answers", new ClusterCheck.HealthyVoters(majority), 120)
+                VerifySteps.that(ask, "Verify that a majority answers", new ClusterCheck.HealthyVoters(majority), 120)
                         .sealing("what is written from now on is not in the snapshot"));
         return steps;
     }
 
-    private Step start(Workplace place, Genesis genesis) {
+    private Step start(EtcdHost place, Genesis genesis) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -172,7 +172,7 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
                 60);
     }
 
-    private List<String> remarks(List<Workplace> places, Genesis genesis) {
+    private List<String> remarks(List<EtcdHost> places, Genesis genesis) {
         var age = Duration.between(snapshot.at(), wreck.seen().at());
         var remarks = new ArrayList<String>();
         remarks.add("the snapshot is " + age.toMinutes() + " min old, revision " + snapshot.revision() + ", "
@@ -186,11 +186,11 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
                 .forEach(one -> remarks.add("WARNING: " + one.line() + " still has data; `recover cluster from "
                         + one.place().address() + "` may lose less"));
         remarks.addAll(wreck.remarks());
-        remarks.addAll(Surroundings.of(wreck.seen()));
+        remarks.addAll(HostWarnings.of(wreck.seen()));
         return remarks;
     }
 
-    private static String withoutBump(List<Workplace> places) {
+    private static String withoutBump(List<EtcdHost> places) {
         return places.stream()
                 .filter(place -> place.host()
                         .facts()
@@ -206,19 +206,19 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
     }
 
     /// `/usr/bin/etcdctl 3.4.23`.
-    private static String tool(Workplace place) {
+    private static String tool(EtcdHost place) {
         var facts = place.host().facts();
         return facts.restorer().orElseThrow() + " "
                 + facts.restorerVersion().map(Version::toString).orElse("");
     }
 
-    private HostView.WalIdentity log(Workplace place, Genesis genesis) {
+    private HostView.WalIdentity log(EtcdHost place, Genesis genesis) {
         MemberId member =
                 Optional.ofNullable(genesis.memberIds().get(name(place))).orElseThrow();
         return new HostView.WalIdentity(member, genesis.clusterId());
     }
 
-    private List<Genesis.Founder> founders(List<Workplace> places) {
+    private List<Genesis.Founder> founders(List<EtcdHost> places) {
         return places.stream()
                 .map(place -> new Genesis.Founder(name(place), List.of(wreck.peerUrl(place))))
                 .toList();
@@ -231,12 +231,12 @@ record Restoration(Ask ask, Wreck wreck, Saying saying, Snapshot snapshot) {
     }
 
     /// Unique whatever the settings say; each member publishes its own name when it starts.
-    private static String name(Workplace place) {
+    private static String name(EtcdHost place) {
         return place.address().value();
     }
 
-    private static Version version(List<Workplace> places) {
-        return places.stream().map(Workplace::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
+    private static Version version(List<EtcdHost> places) {
+        return places.stream().map(EtcdHost::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
     }
 
     /// All or none: the members' parts of the new cluster must be equal. What counts is the tool, which may be older or

@@ -11,7 +11,7 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.runbooks.building.Saying;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -36,25 +36,25 @@ public final class RestoreCluster implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        var saying = new Saying("I did not plan to restore " + ask.cluster() + ".");
+        var refusals = new Refusals("I did not plan to restore " + ask.cluster() + ".");
         return switch (seen.health()) {
-            case ClusterHealth.Blind(var reasons) -> saying.blind(reasons);
+            case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
             case ClusterHealth.Clear health ->
-                saying.no(
+                refusals.no(
                         "It has not lost its quorum: " + health.quorum().words() + "; a restore would throw away what"
                                 + " was written since the snapshot.",
                         "For a failed member ask `replace member X`; `health` shows who is down.");
-            case ClusterHealth.NoQuorum _ -> planFor(ask, new Wreck(seen), saying);
+            case ClusterHealth.NoQuorum _ -> planFor(ask, new Wreck(seen), refusals);
         };
     }
 
-    private static Planned planFor(Ask ask, Wreck wreck, Saying saying) {
-        return wreck.generation() == Generation.V2 ? ofOldAge(wreck, saying) : fromSnapshot(ask, wreck, saying);
+    private static Planned planFor(Ask ask, Wreck wreck, Refusals refusals) {
+        return wreck.generation() == Generation.V2 ? ofOldAge(wreck, refusals) : fromSnapshot(ask, wreck, refusals);
     }
 
     /// A backup of etcd 2 is a data directory, and a member starts from it as a survivor does.
-    private static Refusal ofOldAge(Wreck wreck, Saying saying) {
-        return saying.no(
+    private static Refusal ofOldAge(Wreck wreck, Refusals refusals) {
+        return refusals.no(
                 "It is a cluster of etcd " + wreck.ages().oldest()
                         + ", which has no snapshots: what it has are data directories that `etcdctl backup` wrote.",
                 "Stop etcd on one host, put the `member` directory of a backup (`backup.quorate-...` in the data"
@@ -62,15 +62,15 @@ public final class RestoreCluster implements Runbook {
                         + " `recover cluster from` that host.");
     }
 
-    private static Planned fromSnapshot(Ask ask, Wreck wreck, Saying saying) {
+    private static Planned fromSnapshot(Ask ask, Wreck wreck, Refusals refusals) {
         var snapshot = snapshot(wreck.seen(), ask.word("SNAPSHOT"));
         if (snapshot.isEmpty()) {
-            return unknown(wreck.seen(), ask.word("SNAPSHOT"), saying);
+            return unknown(wreck.seen(), ask.word("SNAPSHOT"), refusals);
         }
-        return new WreckGuards(saying, wreck)
+        return new WreckGuards(refusals, wreck)
                 .refusal(unreached(wreck))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> new Restoration(ask, wreck, saying, snapshot.get()).plan());
+                .orElseGet(() -> new Restoration(ask, wreck, refusals, snapshot.get()).plan());
     }
 
     /// What cannot be reached has no part in it, and the plan says so itself.
@@ -86,12 +86,12 @@ public final class RestoreCluster implements Runbook {
                         .findFirst();
     }
 
-    private static Planned unknown(ClusterState seen, String word, Saying saying) {
+    private static Planned unknown(ClusterState seen, String word, Refusals refusals) {
         var known = seen.snapshots().stream()
                 .limit(5)
                 .map(one -> one.fileName() + " (revision " + one.revision() + ", " + one.at() + ")")
                 .toList();
-        return saying.no(
+        return refusals.no(
                 "I have no verified snapshot `" + word + "` of it.",
                 known.isEmpty()
                         ? "I have none at all. Recover from a survivor instead, or restore by hand from a snapshot that"

@@ -7,7 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.EtcdHost;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ import java.util.Optional;
 ///
 /// - `end`: of the log of a stopped member
 /// - `extent`: of a stopped member by its files, of one that answers by its own word
-record Survivor(Workplace place, HostView.WalIdentity log, Optional<LogEnd> end, Optional<DataExtent> extent) {
+record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<LogEnd> end, Optional<DataExtent> extent) {
     /// The one with the most data first; those of which nothing is known come last.
     static final Comparator<Survivor> FURTHEST_FIRST = (one, other) -> {
         if (one.extent.isEmpty() || other.extent.isEmpty()) {
@@ -31,7 +31,7 @@ record Survivor(Workplace place, HostView.WalIdentity log, Optional<LogEnd> end,
         return host.unit()
                 .flatMap(unit -> data.flatMap(HostView.DataDirectory::wal)
                         .map(log -> new Survivor(
-                                new Workplace(host, unit),
+                                new EtcdHost(host, unit),
                                 log,
                                 data.flatMap(HostView.DataDirectory::end),
                                 data.flatMap(DataExtent::of)

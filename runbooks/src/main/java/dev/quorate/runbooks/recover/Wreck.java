@@ -12,9 +12,9 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Target;
-import dev.quorate.runbooks.building.Ages;
-import dev.quorate.runbooks.building.Stamp;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.SeenVersions;
+import dev.quorate.runbooks.steps.Stamp;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -106,12 +106,12 @@ record Wreck(ClusterState seen) {
     }
 
     /// Members' hosts that can be worked on, whether they hold a log or not.
-    List<Workplace> places() {
+    List<EtcdHost> places() {
         return memberHosts().stream()
                 .flatMap(address -> seen.host(address).stream())
                 .filter(HostView.Reached.class::isInstance)
                 .map(HostView.Reached.class::cast)
-                .flatMap(host -> host.unit().map(unit -> new Workplace(host, unit)).stream())
+                .flatMap(host -> host.unit().map(unit -> new EtcdHost(host, unit)).stream())
                 .toList();
     }
 
@@ -183,7 +183,7 @@ record Wreck(ClusterState seen) {
 
     /// As its settings tell the others, by a name too: certificates may hold nothing else. Without that, where
     /// etcd listens by default.
-    Url peerUrl(Workplace place) {
+    Url peerUrl(EtcdHost place) {
         var scheme = seen.endpoints().getFirst().endpoint().scheme();
         return place.unit()
                 .setting("ETCD_INITIAL_ADVERTISE_PEER_URLS")
@@ -231,13 +231,13 @@ record Wreck(ClusterState seen) {
     }
 
     /// Of the members that answer, and of what is installed on the hosts.
-    Ages ages() {
-        var ages = new TreeMap<>(Ages.ofMembers(seen).seen());
+    SeenVersions ages() {
+        var ages = new TreeMap<>(SeenVersions.ofMembers(seen).seen());
         memberHosts()
                 .forEach(address -> seen.facts(address)
                         .flatMap(HostView.Facts::etcdVersion)
                         .ifPresent(version -> ages.putIfAbsent(address.value(), version)));
-        return new Ages(ages);
+        return new SeenVersions(ages);
     }
 
     /// In which forms it is brought back; hosts of which nothing is known are today's.

@@ -3,22 +3,22 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.runbooks.building.HostGuards;
-import dev.quorate.runbooks.building.MildCures;
-import dev.quorate.runbooks.building.Saying;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.MildCures;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// What speaks against any work on a cluster without quorum: somebody of it may be alive where we cannot see.
-record WreckGuards(Saying saying, Wreck wreck) {
+record WreckGuards(Refusals refusals, Wreck wreck) {
     /// `lost`: hosts that somebody has stated to be off.
     Optional<Refusal> refusal(Set<Address> lost) {
         return foreign()
                 .or(() -> unseen(lost))
                 .or(() -> notLost(lost))
                 .or(this::answersFromNowhere)
-                .or(() -> saying.generations(wreck.ages()))
+                .or(() -> refusals.generations(wreck.ages()))
                 .or(this::unknownAge)
                 .or(this::units)
                 .or(this::severalClusters)
@@ -31,7 +31,7 @@ record WreckGuards(Saying saying, Wreck wreck) {
         return wreck.unreached().stream()
                 .filter(host -> !lost.contains(host.address()))
                 .findFirst()
-                .map(host -> saying.no(
+                .map(host -> refusals.no(
                         host.address() + " cannot be worked on: " + host.why()
                                 + ". If a member lives there, it could come back into the middle of this.",
                         "Make it reachable. " + whatLostMeans()
@@ -60,10 +60,10 @@ record WreckGuards(Saying saying, Wreck wreck) {
                         .noneMatch(host -> host.address().equals(address)))
                 .findFirst()
                 .map(address -> wreck.memberHosts().contains(address)
-                        ? saying.no(
+                        ? refusals.no(
                                 address + " was said to be lost, and its host answers me over SSH.",
                                 "Leave it out of `lost`; I stop and mask what runs there.")
-                        : saying.no(
+                        : refusals.no(
                                 address + " was said to be lost, and it is no host of this cluster; there are "
                                         + wreck.hostList() + ".",
                                 "Leave it out of `lost`, or correct it."));
@@ -75,7 +75,7 @@ record WreckGuards(Saying saying, Wreck wreck) {
                 .flatMap(host -> host
                         .seen()
                         .filter(facts -> facts.owner() instanceof HostView.Foreign)
-                        .map(facts -> saying.foreign(host.address(), ((HostView.Foreign) facts.owner()).name()))
+                        .map(facts -> refusals.foreign(host.address(), ((HostView.Foreign) facts.owner()).name()))
                         .stream())
                 .findFirst();
     }
@@ -83,8 +83,8 @@ record WreckGuards(Saying saying, Wreck wreck) {
     private Optional<Refusal> units() {
         return wreck.places().stream()
                 .flatMap(place -> {
-                    var guards = new HostGuards(saying, wreck.seen(), place);
-                    return new MildCures(saying, wreck.seen())
+                    var guards = new HostGuards(refusals, wreck.seen(), place);
+                    return new MildCures(refusals, wreck.seen())
                                     .onHost(place)
                                     .or(guards::unit)
                                     .or(guards::directory)
@@ -102,7 +102,7 @@ record WreckGuards(Saying saying, Wreck wreck) {
                 .filter(view -> wreck.unreached().stream()
                         .anyMatch(host -> host.address().equals(view.endpoint().address())))
                 .findFirst()
-                .map(view -> saying.no(
+                .map(view -> refusals.no(
                         view.endpoint() + " answers as member " + view.status().memberId()
                                 + ", and its host cannot be worked on: it is alive and nobody could stop it.",
                         "Make its host reachable for me (see `health`), or switch it off and ask again."));
@@ -116,7 +116,7 @@ record WreckGuards(Saying saying, Wreck wreck) {
                         .map(Survivor::place)
                         .filter(place -> place.unit().name().equals("etcd2.service"))
                         .findFirst()
-                        .map(place -> saying.no(
+                        .map(place -> refusals.no(
                                 "Nobody answers, and I cannot tell which etcd "
                                         + place.unit().name() + " on " + place.address()
                                         + " would start; 2 and 3 are recovered in different ways.",
@@ -128,7 +128,7 @@ record WreckGuards(Saying saying, Wreck wreck) {
     private Optional<Refusal> severalClusters() {
         var clusters = wreck.clusters();
         return clusters.size() > 1
-                ? Optional.of(saying.no(
+                ? Optional.of(refusals.no(
                         "The hosts hold logs of different clusters: "
                                 + wreck.survivors().stream()
                                         .map(one -> one.place().address() + " of "
@@ -149,7 +149,7 @@ record WreckGuards(Saying saying, Wreck wreck) {
                         > 1)
                 .map(one -> one.log().member())
                 .findFirst()
-                .map(member -> saying.no(
+                .map(member -> refusals.no(
                         "More than one host holds the log of member " + member + ": "
                                 + survivors.stream()
                                         .filter(one -> one.log().member().equals(member))

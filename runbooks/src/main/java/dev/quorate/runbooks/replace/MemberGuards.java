@@ -9,38 +9,38 @@ import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.runbooks.building.Learners;
-import dev.quorate.runbooks.building.MildCures;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Situation;
+import dev.quorate.runbooks.steps.Learners;
+import dev.quorate.runbooks.steps.MildCures;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.Optional;
 
 /// What the cluster itself has to say against replacing this member.
 final class MemberGuards {
     private MemberGuards() {}
 
-    static Optional<Refusal> refusal(Situation now, Member failed) {
+    static Optional<Refusal> refusal(PlanContext now, Member failed) {
         var health = now.health();
         return alive(now, failed)
                 .or(() -> learner(failed))
                 .or(() -> leads(now.seen(), health, failed))
-                .or(() -> new MildCures(saying(failed), now.seen()).ofCluster())
+                .or(() -> new MildCures(refusals(failed), now.seen()).ofCluster())
                 .or(() -> anotherInTrouble(health, failed))
-                .or(() -> new Learners(now, saying(failed)).forgotten())
+                .or(() -> new Learners(now, refusals(failed)).forgotten())
                 .or(() -> anotherWithOtherData(now, failed))
                 .or(() -> guarded(now, failed));
     }
 
     /// Whether it is replaced for its data: a majority holds the same, and this member is not part of it. One that is
     /// down counts as such only where etcd says that some data is corrupt.
-    static boolean hasOtherData(Situation now, Member failed) {
+    static boolean hasOtherData(PlanContext now, Member failed) {
         var health = now.health();
         return now.generation() == Generation.V3
                 && health.isOutsideMajority(failed.id())
                 && (health.healthy(failed) || health.isCorrupt());
     }
 
-    private static Optional<Refusal> alive(Situation now, Member failed) {
+    private static Optional<Refusal> alive(PlanContext now, Member failed) {
         var health = now.health();
         if (!health.healthy(failed) || hasOtherData(now, failed)) {
             return Optional.empty();
@@ -59,7 +59,7 @@ final class MemberGuards {
                 sick.isEmpty() ? elsewhere(now) : "The one in trouble is " + String.join(", ", sick) + ".");
     }
 
-    private static String elsewhere(Situation now) {
+    private static String elsewhere(PlanContext now) {
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                 ? "But " + different.words() + ". " + different.instead()
                 : "Every voter is healthy; ask `health` to see them.";
@@ -105,7 +105,7 @@ final class MemberGuards {
                         + "with two of them down etcd refuses every add.");
     }
 
-    private static Optional<Refusal> anotherWithOtherData(Situation now, Member failed) {
+    private static Optional<Refusal> anotherWithOtherData(PlanContext now, Member failed) {
         return now.health().healthyVoters().stream()
                 .filter(other -> !other.id().equals(failed.id()))
                 .filter(other -> now.health().isOutsideMajority(other.id()))
@@ -117,7 +117,7 @@ final class MemberGuards {
                                 + "`; then ask again."));
     }
 
-    private static Optional<Refusal> guarded(Situation now, Member failed) {
+    private static Optional<Refusal> guarded(PlanContext now, Member failed) {
         var health = now.health();
         var url = failed.peerUrls().getFirst();
         var moving = failed.id().equals(health.leader());
@@ -134,16 +134,16 @@ final class MemberGuards {
     }
 
     /// Nobody is removed whose successor could not be added.
-    private static Optional<Guard.Objection> comeback(Situation now, Member failed, Url url) {
+    private static Optional<Guard.Objection> comeback(PlanContext now, Member failed, Url url) {
         var left = now.health().without(failed.id());
         return Guard.objection(now.adding(url), hasOtherData(now, failed) ? left.disarmed() : left, url);
     }
 
     private static Optional<Refusal> no(Member member, String why, String instead) {
-        return Optional.of(saying(member).no(why, instead));
+        return Optional.of(refusals(member).no(why, instead));
     }
 
-    static Saying saying(Member member) {
-        return new Saying("I did not plan to replace " + member.where() + " (" + member.id() + ").");
+    static Refusals refusals(Member member) {
+        return new Refusals("I did not plan to replace " + member.where() + " (" + member.id() + ").");
     }
 }

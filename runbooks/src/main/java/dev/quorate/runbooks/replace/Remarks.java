@@ -5,10 +5,10 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.runbooks.building.DataGuards;
-import dev.quorate.runbooks.building.Situation;
-import dev.quorate.runbooks.building.Surroundings;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.PlanContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
 final class Remarks {
     private Remarks() {}
 
-    static List<String> of(Situation now, Member failed, Workplace place) {
+    static List<String> of(PlanContext now, Member failed, EtcdHost place) {
         var remarks = new ArrayList<String>();
         if (MemberGuards.hasOtherData(now, failed)) {
             remarks.addAll(otherData(now, failed));
@@ -36,11 +36,11 @@ final class Remarks {
             remarks.add("it has several peer URLs, the new member gets "
                     + failed.peerUrls().getFirst() + " only");
         }
-        remarks.addAll(Surroundings.of(now.seen()));
+        remarks.addAll(HostWarnings.of(now.seen()));
         return remarks;
     }
 
-    private static List<String> otherData(Situation now, Member odd) {
+    private static List<String> otherData(PlanContext now, Member odd) {
         var remarks = new ArrayList<String>();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
             remarks.add(different.words());
@@ -58,7 +58,7 @@ final class Remarks {
 
     /// Whether a start by hand would do instead. An old copy of its data that was put back ends before what the
     /// member had acknowledged: etcd counts on that, and exits or loses writes.
-    private static Optional<String> starting(Copies copies, Workplace place, HostView.DataDirectory data) {
+    private static Optional<String> starting(Copies copies, EtcdHost place, HostView.DataDirectory data) {
         var log = data.end().filter(_ -> copies.standing(place.address()) instanceof Copies.Covered);
         if (place.unit().crashLoops()) {
             return log.map(end -> "it exits at each start, and its log ends at index " + end.index()

@@ -16,14 +16,14 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
-import dev.quorate.runbooks.building.DataGuards;
-import dev.quorate.runbooks.building.HostGuards;
-import dev.quorate.runbooks.building.Joining;
-import dev.quorate.runbooks.building.MildCures;
-import dev.quorate.runbooks.building.Plans;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Situation;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.MildCures;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ public final class ReplaceMember implements Runbook {
     }
 
     /// Whoever names a host whose member was removed by hand wants it back.
-    private static Optional<Refusal> removed(Situation now, Target target) {
+    private static Optional<Refusal> removed(PlanContext now, Target target) {
         return now.seen().hosts().stream()
                 .filter(HostView.Reached.class::isInstance)
                 .map(HostView.Reached.class::cast)
@@ -72,31 +72,31 @@ public final class ReplaceMember implements Runbook {
                         || host.facts().hostName().equalsIgnoreCase(target.word()))
                 .findFirst()
                 .flatMap(host -> {
-                    var saying = new Saying("I planned nothing for `" + target + "`.");
-                    return new DataGuards(saying, now)
+                    var refusals = new Refusals("I planned nothing for `" + target + "`.");
+                    return new DataGuards(refusals, now)
                             .keeps(host.address())
-                            .or(() -> new MildCures(saying, now.seen()).removed(now, host));
+                            .or(() -> new MildCures(refusals, now.seen()).removed(now, host));
                 });
     }
 
-    private static Planned planFor(Situation now, Member failed) {
-        var saying = MemberGuards.saying(failed);
-        return new DataGuards(saying, now)
+    private static Planned planFor(PlanContext now, Member failed) {
+        var refusals = MemberGuards.refusals(failed);
+        return new DataGuards(refusals, now)
                 .keeps(failed.peerUrls().getFirst().address())
                 .or(() -> MemberGuards.refusal(now, failed))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Workplace.at(
+                .orElseGet(() -> EtcdHost.at(
                         failed.peerUrls().getFirst().address(),
                         now.seen(),
-                        saying,
-                        place -> planOn(now, failed, place, saying)));
+                        refusals,
+                        place -> planOn(now, failed, place, refusals)));
     }
 
-    private static Planned planOn(Situation now, Member failed, Workplace place, Saying saying) {
-        var guards = new HostGuards(saying, now.seen(), place);
-        return new MildCures(saying, now.seen())
+    private static Planned planOn(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
+        var guards = new HostGuards(refusals, now.seen(), place);
+        return new MildCures(refusals, now.seen())
                 .onHost(place)
-                .or(() -> new MildCures(saying, now.seen()).stopped(place))
+                .or(() -> new MildCures(refusals, now.seen()).stopped(place))
                 .or(guards::unit)
                 .or(guards::directory)
                 .or(() -> guards.logOf(failed.id(), now.health().id()))
@@ -105,7 +105,7 @@ public final class ReplaceMember implements Runbook {
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Plans.joining(
                         now,
-                        saying,
+                        refusals,
                         place,
                         others(now.health(), failed),
                         failed.peerUrls().getFirst(),
@@ -118,7 +118,7 @@ public final class ReplaceMember implements Runbook {
                 .toList();
     }
 
-    private static Plan plan(Situation now, Member failed, Joining joining) {
+    private static Plan plan(PlanContext now, Member failed, Joining joining) {
         var steps = MemberGuards.hasOtherData(now, failed)
                 ? leavingFirst(now, failed, joining)
                 : leaving(now, failed, joining);
@@ -133,7 +133,7 @@ public final class ReplaceMember implements Runbook {
                 steps);
     }
 
-    private static List<Step> leaving(Situation now, Member failed, Joining joining) {
+    private static List<Step> leaving(PlanContext now, Member failed, Joining joining) {
         var down = new ClusterCheck.StillDown(failed.id());
         var steps = new ArrayList<Step>();
         steps.add(now.backup());
@@ -152,7 +152,7 @@ public final class ReplaceMember implements Runbook {
 
     /// It leaves before it is stopped: only a member that runs can be compared, and that is asked once more right
     /// before the point of no return.
-    private static List<Step> leavingFirst(Situation now, Member odd, Joining joining) {
+    private static List<Step> leavingFirst(PlanContext now, Member odd, Joining joining) {
         var steps = new ArrayList<Step>();
         steps.add(now.backup());
         if (now.leads(odd)) {

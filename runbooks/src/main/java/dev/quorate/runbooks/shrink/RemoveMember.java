@@ -20,15 +20,15 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
-import dev.quorate.runbooks.building.DataGuards;
-import dev.quorate.runbooks.building.HostGuards;
-import dev.quorate.runbooks.building.Plans;
-import dev.quorate.runbooks.building.Retiring;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Situation;
-import dev.quorate.runbooks.building.Surroundings;
-import dev.quorate.runbooks.building.Verifying;
-import dev.quorate.runbooks.building.Workplace;
+import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.MemberRemoval;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,75 +67,76 @@ public final class RemoveMember implements Runbook {
         });
     }
 
-    private static Planned planFor(Situation now, Member member) {
-        var saying = new Saying("I did not plan to remove " + member.where() + " (" + member.id() + ").");
-        return new DataGuards(saying, now)
+    private static Planned planFor(PlanContext now, Member member) {
+        var refusals = new Refusals("I did not plan to remove " + member.where() + " (" + member.id() + ").");
+        return new DataGuards(refusals, now)
                 .keeps(member.peerUrls().getFirst().address())
-                .or(() -> guarded(now, saying, member))
-                .or(() -> now.health().healthy(member) ? new DataGuards(saying, now).unlike(member) : Optional.empty())
+                .or(() -> guarded(now, refusals, member))
+                .or(() ->
+                        now.health().healthy(member) ? new DataGuards(refusals, now).unlike(member) : Optional.empty())
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> switch (now.seen()
                         .host(member.peerUrls().getFirst().address())
                         .orElse(null)) {
                     case HostView.Reached(_, _, var facts)
                     when facts.owner() instanceof HostView.Foreign(var manager) ->
-                        saying.foreign(member.peerUrls().getFirst().address(), manager);
+                        refusals.foreign(member.peerUrls().getFirst().address(), manager);
                     case HostView.Reached reached
                     when reached.unit().isPresent() ->
                         onHost(
                                 now,
-                                saying,
+                                refusals,
                                 member,
-                                new Workplace(reached, reached.unit().get()));
-                    case null, default -> withoutHost(now, saying, member);
+                                new EtcdHost(reached, reached.unit().get()));
+                    case null, default -> withoutHost(now, refusals, member);
                 });
     }
 
-    private static Optional<Refusal> guarded(Situation now, Saying saying, Member member) {
+    private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, Member member) {
         if (member.voter() && now.health().voters().size() == 1) {
             return Optional.of(
-                    saying.no("It is the only voter.", "A cluster without voters is none; stop etcd there instead."));
+                    refusals.no("It is the only voter.", "A cluster without voters is none; stop etcd there instead."));
         }
         if (!now.leads(member)) {
-            return guarded(now.health(), saying, member);
+            return guarded(now.health(), refusals, member);
         }
         return now.heirOf(member)
-                .map(heir ->
-                        stop(now, saying, member).or(() -> guarded(now.health().ledBy(heir.id()), saying, member)))
-                .orElseGet(() ->
-                        Optional.of(saying.no("It leads, and nobody else could.", "Bring back another voter first.")));
+                .map(heir -> stop(now, refusals, member)
+                        .or(() -> guarded(now.health().ledBy(heir.id()), refusals, member)))
+                .orElseGet(() -> Optional.of(
+                        refusals.no("It leads, and nobody else could.", "Bring back another voter first.")));
     }
 
     /// Where its lead cannot be moved, it has to be spared before it leaves.
-    private static Optional<Refusal> stop(Situation now, Saying saying, Member member) {
+    private static Optional<Refusal> stop(PlanContext now, Refusals refusals, Member member) {
         return now.generation() == Generation.V2
                 ? Guard.objection(
                                 new Change.Stop(member.id()),
                                 now.health(),
                                 member.peerUrls().getFirst())
-                        .map(objection -> saying.no(
+                        .map(objection -> refusals.no(
                                 "It leads, and the lead of etcd " + now.version()
                                         + " cannot be moved, so it would be stopped first. " + objection.why(),
                                 "Ask again when another member leads, or add a third one first."))
                 : Optional.empty();
     }
 
-    private static Optional<Refusal> guarded(ClusterHealth.Clear health, Saying saying, Member member) {
+    private static Optional<Refusal> guarded(ClusterHealth.Clear health, Refusals refusals, Member member) {
         return Guard.objection(
                         new Change.RemoveMember(member.id()),
                         health,
                         member.peerUrls().getFirst())
-                .map(objection -> saying.no(objection.why(), objection.instead()));
+                .map(objection -> refusals.no(objection.why(), objection.instead()));
     }
 
-    private static Planned onHost(Situation now, Saying saying, Member member, Workplace place) {
-        var guards = new HostGuards(saying, now.seen(), place);
+    private static Planned onHost(PlanContext now, Refusals refusals, Member member, EtcdHost place) {
+        var guards = new HostGuards(refusals, now.seen(), place);
         return guards.unit()
                 .or(guards::directory)
                 .or(() -> guards.logOf(member.id(), now.health().id()))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> isElsewhere(guards, member)
-                        ? withoutHost(now, saying, member)
+                        ? withoutHost(now, refusals, member)
                         : plan(now, member, Optional.of(place)));
     }
 
@@ -144,21 +145,21 @@ public final class RemoveMember implements Runbook {
         return member.started() && guards.runs(member.peerUrls().getFirst()).isPresent();
     }
 
-    private static Planned withoutHost(Situation now, Saying saying, Member member) {
+    private static Planned withoutHost(PlanContext now, Refusals refusals, Member member) {
         if (now.health().healthy(member)) {
-            return saying.no(
+            return refusals.no(
                     "It is alive, and its host cannot be worked on, so what is removed would go on running.",
                     "Make its host reachable for me (see `health`), or stop etcd there and ask again.");
         }
         return member.started() && !mayHaveBeenAsked(now, member)
-                ? saying.no(
+                ? refusals.no(
                         "No endpoint in my configuration is at " + member.where() + ", so it may be alive.",
                         "Add it to the cluster's `endpoints` and restart me, then ask again.")
                 : plan(now, member, Optional.empty());
     }
 
     /// Also by a name that the member list does not know: at an endpoint that is silent and nobody else's.
-    private static boolean mayHaveBeenAsked(Situation now, Member member) {
+    private static boolean mayHaveBeenAsked(PlanContext now, Member member) {
         return now.seen().asked(member)
                 || now.seen().endpoints().stream()
                         .filter(EndpointView.Silent.class::isInstance)
@@ -166,40 +167,41 @@ public final class RemoveMember implements Runbook {
                                 .noneMatch(other -> other.isAt(view.endpoint().address())));
     }
 
-    private static Plan plan(Situation now, Member member, Optional<Workplace> place) {
+    private static Plan plan(PlanContext now, Member member, Optional<EtcdHost> place) {
         var steps = new ArrayList<Step>();
         steps.add(now.backupBefore(member));
         if (now.health().healthy(member) && member.voter() && !DataGuards.hasLess(now, member)) {
-            steps.add(Verifying.sameData(now.ask(), now.health().healthyVoters().size()));
+            steps.add(
+                    VerifySteps.sameData(now.ask(), now.health().healthyVoters().size()));
         }
         steps.addAll(leaving(now, member, place));
         steps.add(now.verifyWithout(member));
         return now.plan(
                 "remove member " + member.where() + " from " + now.ask().cluster(),
-                place.map(Workplace::focus).stream().toList(),
+                place.map(EtcdHost::focus).stream().toList(),
                 remarks(now, member, steps, place.isPresent()),
                 steps);
     }
 
-    private static List<Step> leaving(Situation now, Member member, Optional<Workplace> place) {
-        var retiring = new Retiring(now, member, place);
+    private static List<Step> leaving(PlanContext now, Member member, Optional<EtcdHost> place) {
+        var retiring = new MemberRemoval(now, member, place);
         var asApproved = now.health().healthy(member) ? stillLess(now, member) : stillDown(now, member, place);
         return now.leads(member) ? retiring.removingLeader(asApproved) : retiring.removing(asApproved);
     }
 
-    private static Check stillLess(Situation now, Member member) {
+    private static Check stillLess(PlanContext now, Member member) {
         return DataGuards.hasLess(now, member) ? new DataCheck.OutsideMajority(member.id()) : new Check.Anything();
     }
 
     /// What its host holds is compared once more, where there is a host to look at. A log that etcd 2 has in use cannot
     /// be read, and its unit is stopped only after the removal.
-    private static Check stillDown(Situation now, Member member, Optional<Workplace> place) {
+    private static Check stillDown(PlanContext now, Member member, Optional<EtcdHost> place) {
         return place.filter(_ -> member.started() && now.generation() == Generation.V3)
                 .<Check>map(host -> new DataCheck.DownWithoutMore(member.id(), host.address()))
                 .orElseGet(() -> new ClusterCheck.StillDown(member.id()));
     }
 
-    private static List<String> remarks(Situation now, Member member, List<Step> steps, boolean onHost) {
+    private static List<String> remarks(PlanContext now, Member member, List<Step> steps, boolean onHost) {
         var remarks = new ArrayList<String>();
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
             remarks.add("it is down: " + why);
@@ -220,7 +222,7 @@ public final class RemoveMember implements Runbook {
         if (!member.started()) {
             remarks.add("it was added and has never started");
         }
-        remarks.addAll(Surroundings.of(now.seen()));
+        remarks.addAll(HostWarnings.of(now.seen()));
         return remarks;
     }
 }

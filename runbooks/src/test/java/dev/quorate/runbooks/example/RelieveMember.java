@@ -8,9 +8,9 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
-import dev.quorate.runbooks.building.Plans;
-import dev.quorate.runbooks.building.Saying;
-import dev.quorate.runbooks.building.Situation;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 
 /// Moves the lead away from a member, as before work on its host.
@@ -38,13 +38,13 @@ public final class RelieveMember implements Runbook {
         });
     }
 
-    private static Planned planFor(Situation now, Member member) {
-        var saying = new Saying("I did not plan to relieve " + member.where() + ".");
+    private static Planned planFor(PlanContext now, Member member) {
+        var refusals = new Refusals("I did not plan to relieve " + member.where() + ".");
         if (!now.leads(member)) {
-            return saying.no("It does not lead.", "Ask `members` to see who does.");
+            return refusals.no("It does not lead.", "Ask `members` to see who does.");
         }
         if (now.heirOf(member).isEmpty() || now.generation() == Generation.V2) {
-            return saying.no(
+            return refusals.no(
                     "Nobody can take over its lead.", "Ask `health`: it takes another healthy voter, and etcd 3.");
         }
         var title = "relieve member " + member.where() + " in " + now.ask().cluster();

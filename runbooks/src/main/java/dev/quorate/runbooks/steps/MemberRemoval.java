@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Check;
@@ -14,14 +14,14 @@ import java.util.Optional;
 /// Its log stays in place until it has left: what is still listed may be needed for the quorum, dead or not.
 ///
 /// - `place`: empty where its host cannot be worked on
-public record Retiring(Situation now, Member member, Optional<Workplace> place) {
+public record MemberRemoval(PlanContext now, Member member, Optional<EtcdHost> place) {
     /// It votes until it is out of the list, and is stopped then.
     public List<Step> removing(Check before) {
         var steps = new ArrayList<Step>();
         steps.add(now.remove(member, before));
         place.ifPresent(host -> {
             disable(host).map(Step::forGood).ifPresent(steps::add);
-            steps.add(Hosts.fence(host, Risk.CHANGING, new ClusterCheck.Absent(member.id()))
+            steps.add(HostSteps.fence(host, Risk.CHANGING, new ClusterCheck.Absent(member.id()))
                     .forGood());
             steps.add(setAside(host));
         });
@@ -45,7 +45,7 @@ public record Retiring(Situation now, Member member, Optional<Workplace> place) 
         var steps = new ArrayList<Step>();
         place.ifPresent(host -> {
             disable(host).ifPresent(steps::add);
-            steps.add(Hosts.stop(host, member, before));
+            steps.add(HostSteps.stop(host, member, before));
         });
         steps.add(now.waitUntilAnotherLeads(member));
         steps.add(now.remove(member, new ClusterCheck.StillDown(member.id())));
@@ -53,11 +53,11 @@ public record Retiring(Situation now, Member member, Optional<Workplace> place) 
         return steps;
     }
 
-    private static Optional<Step> disable(Workplace host) {
-        return host.unit().startsAtBoot() ? Optional.of(Hosts.disable(host, Risk.CHANGING)) : Optional.empty();
+    private static Optional<Step> disable(EtcdHost host) {
+        return host.unit().startsAtBoot() ? Optional.of(HostSteps.disable(host, Risk.CHANGING)) : Optional.empty();
     }
 
-    private Step setAside(Workplace host) {
-        return Hosts.setAside(host, Stamp.suffix(now.seen()), Risk.CHANGING).forGood();
+    private Step setAside(EtcdHost host) {
+        return HostSteps.setAside(host, Stamp.suffix(now.seen()), Risk.CHANGING).forGood();
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Action;
@@ -12,10 +12,10 @@ import dev.quorate.core.plan.Undo;
 import java.util.Optional;
 
 /// Steps that only look at the cluster until something holds.
-public final class Verifying {
+public final class VerifySteps {
     private static final long UNNOTICED_MIB = 64;
 
-    private Verifying() {}
+    private VerifySteps() {}
 
     /// Exactly these voters, all healthy, and nothing written up to this revision lost.
     public static Step allHealthy(Ask ask, int voters, long revision, int waitSeconds) {

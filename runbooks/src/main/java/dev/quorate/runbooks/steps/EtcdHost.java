@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
@@ -11,23 +11,23 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// A host that steps can work on: reached, with a unit of systemd that owns etcd.
-public record Workplace(HostView.Reached host, HostView.UnitFacts unit) {
+public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
     /// The plan that is made of it, or why there is none to work on.
-    public static Planned at(Address address, ClusterState seen, Saying saying, Function<Workplace, Planned> plan) {
+    public static Planned at(Address address, ClusterState seen, Refusals refusals, Function<EtcdHost, Planned> plan) {
         return switch (seen.host(address).orElse(null)) {
-            case null -> saying.hostUnknown(address);
-            case HostView.Unreached unreached -> saying.hostUnreached(unreached);
+            case null -> refusals.hostUnknown(address);
+            case HostView.Unreached unreached -> refusals.hostUnreached(unreached);
             case HostView.Reached reached ->
                 switch (reached.facts().owner()) {
-                    case HostView.Foreign(var name) -> saying.foreign(address, name);
-                    case HostView.Nobody(var why) -> saying.noUnit(address, why);
-                    case HostView.Unit(var unit) -> plan.apply(new Workplace(reached, unit));
+                    case HostView.Foreign(var name) -> refusals.foreign(address, name);
+                    case HostView.Nobody(var why) -> refusals.noUnit(address, why);
+                    case HostView.Unit(var unit) -> plan.apply(new EtcdHost(reached, unit));
                 };
         };
     }
 
     /// The place behind this view, if it is one on which that member's data lies.
-    static Optional<Workplace> holding(Optional<HostView> view, MemberId member) {
+    static Optional<EtcdHost> holding(Optional<HostView> view, MemberId member) {
         return view.filter(HostView.Reached.class::isInstance)
                 .map(HostView.Reached.class::cast)
                 .filter(host -> host.facts()
@@ -35,7 +35,7 @@ public record Workplace(HostView.Reached host, HostView.UnitFacts unit) {
                         .flatMap(HostView.DataDirectory::wal)
                         .filter(log -> log.member().equals(member))
                         .isPresent())
-                .flatMap(host -> host.unit().map(unit -> new Workplace(host, unit)));
+                .flatMap(host -> host.unit().map(unit -> new EtcdHost(host, unit)));
     }
 
     public Address address() {

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The ways to say no that all runbooks share. `what` is the sentence that says what was not done.
-public record Saying(String what) {
+public record Refusals(String what) {
     public Refusal no(String why, String instead) {
         return new Refusal(what, why, instead);
     }
@@ -21,8 +21,8 @@ public record Saying(String what) {
         return holds ? Optional.of(no(why, instead)) : Optional.empty();
     }
 
-    public static Saying nothingFor(Ask ask) {
-        return new Saying("I planned nothing for " + ask.cluster() + ".");
+    public static Refusals nothingFor(Ask ask) {
+        return new Refusals("I planned nothing for " + ask.cluster() + ".");
     }
 
     public Refusal blind(List<String> reasons) {
@@ -33,7 +33,7 @@ public record Saying(String what) {
     }
 
     /// A rolling upgrade from etcd 2 to 3: neither the forms of the one nor of the other fit all members.
-    public Optional<Refusal> generations(Ages ages) {
+    public Optional<Refusal> generations(SeenVersions ages) {
         return because(
                 ages.isMixed(),
                 "It is of two generations at once, in the middle of an upgrade from etcd 2 to 3: " + ages.words() + ".",

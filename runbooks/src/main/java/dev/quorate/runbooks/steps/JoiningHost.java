@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Guard;
@@ -11,22 +11,22 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// A host that is no member yet and is to become one: what the cluster and the host say to that.
-public record Newcomer(Situation now, Saying saying, Address address) {
+public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
     /// The plan in which it joins, or why it cannot.
     public Planned joining(Optional<String> name, Function<Joining, Planned> plan) {
         return nobodyThere()
-                .or(() -> new MildCures(saying, now.seen()).ofCluster())
+                .or(() -> new MildCures(refusals, now.seen()).ofCluster())
                 .or(this::secondVoter)
                 .or(this::guarded)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Workplace.at(address, now.seen(), saying, place -> on(place, name, plan)));
+                .orElseGet(() -> EtcdHost.at(address, now.seen(), refusals, place -> on(place, name, plan)));
     }
 
     private Optional<Refusal> nobodyThere() {
         return now.health().members().stream()
                 .filter(member -> member.isAt(address))
                 .findFirst()
-                .map(member -> saying.no(
+                .map(member -> refusals.no(
                         "Member " + member.id() + " is there already"
                                 + (member.started() ? "." : ", added and never started."),
                         member.started()
@@ -37,7 +37,7 @@ public record Newcomer(Situation now, Saying saying, Address address) {
     /// From one voter to two only by way of a learner: a voter counts from the add on, and before it has
     /// started nothing can be written, nor the add be taken back.
     private Optional<Refusal> secondVoter() {
-        return saying.because(
+        return refusals.because(
                 now.health().voters().size() == 1 && !now.version().hasLearners(),
                 "It has one voter, and etcd " + now.version()
                         + " has no learners: from the add until the new member has started nothing could be written,"
@@ -52,26 +52,26 @@ public record Newcomer(Situation now, Saying saying, Address address) {
                 .map(Member::where)
                 .toList();
         if (!sick.isEmpty()) {
-            return Optional.of(saying.no(
+            return Optional.of(refusals.no(
                     "A voter is in trouble: " + String.join(", ", sick) + "; "
                             + now.health().quorum().words() + ".",
                     "Mend that first: ask `replace member " + sick.getFirst() + "` or bring it back."));
         }
         var url = now.peerUrlAt(address);
-        var learner = new Learners(now, saying).forgotten();
+        var learner = new Learners(now, refusals).forgotten();
         if (learner.isPresent()) {
             return learner;
         }
         return Guard.objection(now.adding(url), now.health(), url)
-                .map(objection -> saying.no(objection.why(), objection.instead()));
+                .map(objection -> refusals.no(objection.why(), objection.instead()));
     }
 
-    private Planned on(Workplace place, Optional<String> name, Function<Joining, Planned> plan) {
-        var guards = new HostGuards(saying, now.seen(), place);
-        return new MildCures(saying, now.seen())
+    private Planned on(EtcdHost place, Optional<String> name, Function<Joining, Planned> plan) {
+        var guards = new HostGuards(refusals, now.seen(), place);
+        return new MildCures(refusals, now.seen())
                 .onHost(place)
-                .or(() -> new DataGuards(saying, now).keeps(address))
-                .or(() -> new MildCures(saying, now.seen()).removed(now, place.host()))
+                .or(() -> new DataGuards(refusals, now).keeps(address))
+                .or(() -> new MildCures(refusals, now.seen()).removed(now, place.host()))
                 .or(guards::unit)
                 .or(guards::directory)
                 .or(guards::noLog)
@@ -81,7 +81,7 @@ public record Newcomer(Situation now, Saying saying, Address address) {
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Plans.joining(
                         now,
-                        saying,
+                        refusals,
                         place,
                         now.health().members(),
                         now.peerUrlAt(address),
@@ -91,20 +91,20 @@ public record Newcomer(Situation now, Saying saying, Address address) {
 
     /// What stays in its settings for good must be right for a member: where it listens, and what it tells
     /// others.
-    private Optional<Refusal> listens(Workplace place) {
-        return Listening.problem(place.unit(), address, now.peerUrlAt(address), clientUrl())
-                .map(problem -> saying.no(
+    private Optional<Refusal> listens(EtcdHost place) {
+        return ListenUrls.problem(place.unit(), address, now.peerUrlAt(address), clientUrl())
+                .map(problem -> refusals.no(
                         place.unit().name() + " on " + address + " " + problem + ".",
                         "Correct its settings (`quorate render " + now.ask().cluster() + " NAME " + address
                                 + "` prints right ones), `systemctl daemon-reload`, then ask again."));
     }
 
     /// A proxy by its lasting settings would be one again at each start; one by discovery is none without it.
-    private Optional<Refusal> staysProxy(Workplace place) {
+    private Optional<Refusal> staysProxy(EtcdHost place) {
         return place.unit()
                 .setting("ETCD_PROXY")
                 .filter(mode -> !mode.equals("off"))
-                .map(mode -> saying.no(
+                .map(mode -> refusals.no(
                         "The settings of " + place.unit().name() + " on " + address + " make it a proxy: proxy is "
                                 + mode + ".",
                         "Take that setting out, `systemctl daemon-reload`, then ask again."));
@@ -116,7 +116,7 @@ public record Newcomer(Situation now, Saying saying, Address address) {
     }
 
     /// Why a proxy is one, or that it is none.
-    public static Optional<String> notAProxy(Workplace place) {
+    public static Optional<String> notAProxy(EtcdHost place) {
         var data = place.host().facts().data();
         return data.filter(HostView.DataDirectory::hasProxy).isPresent()
                 ? Optional.empty()

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The ways to say no to a rendering.
-record Refusals(ClusterName cluster, NewHost host) {
+record ProvisionRefusals(ClusterName cluster, NewHost host) {
     Refusal noQuorum(List<String> findings) {
         return no(
                 "No endpoint can read from a quorum, so nobody knows the list of members: "

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 
 /// Whether a unit's lasting settings are those of a member that the others can reach. Without them etcd
 /// listens on localhost only and tells the others so.
-final class Listening {
+final class ListenUrls {
     private static final String PEERS = "ETCD_LISTEN_PEER_URLS";
     private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::");
     private static final Set<String> NOBODY_ELSE = Set.of("localhost", "127.0.0.1", "::1");
 
-    private Listening() {}
+    private ListenUrls() {}
 
     static Optional<String> problem(HostView.UnitFacts unit, Address address, Url peer, Url client) {
         return listens(unit, PEERS, address, peer)

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// What speaks against giving up the data on a host: the cluster does not have it, whoever is healthy.
-public record DataGuards(Saying saying, Situation now) {
+public record DataGuards(Refusals refusals, PlanContext now) {
     /// Names both copies with their numbers.
     public Optional<Refusal> keeps(Address host) {
         var copies = new Copies(now.seen(), now.health());
         if (copies.standing(host) instanceof Copies.Unsure) {
             return Optional.of(unsure(copies, host));
         }
-        return saying.because(
+        return refusals.because(
                 Copies.isUnique(copies.standing(host)),
                 "It has data that the cluster lacks: " + copies.words(host) + ".",
                 "Do not start etcd there" + stopping(host) + ". Ask `recover cluster from " + host
@@ -29,7 +29,7 @@ public record DataGuards(Saying saying, Situation now) {
 
     private Refusal unsure(Copies copies, Address host) {
         var data = directory(host) + "/member";
-        return saying.no(
+        return refusals.no(
                 "I cannot tell whether the cluster has all that lies there: " + copies.words(host)
                         + ", but it has compacted that revision, and its members' hosts do not show since when they"
                         + " have their data. After a power failure members with empty disks may have founded it anew.",
@@ -50,13 +50,13 @@ public record DataGuards(Saying saying, Situation now) {
         return leaves.voter()
                         && DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                         && !hasLess(leaves, different)
-                ? Optional.of(saying.no(
+                ? Optional.of(refusals.no(
                         "Healthy members hold different data: " + different.words() + ".", different.instead()))
                 : Optional.empty();
     }
 
     /// Whether it merely has less than a majority that agrees.
-    public static boolean hasLess(Situation now, Member leaves) {
+    public static boolean hasLess(PlanContext now, Member leaves) {
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                 && hasLess(leaves, different);
     }

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
@@ -15,19 +15,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Steps that work on one host, whatever they are for.
-public final class Hosts {
-    private Hosts() {}
+public final class HostSteps {
+    private HostSteps() {}
 
-    public static Step fence(Workplace place, Risk risk, Check before) {
+    public static Step fence(EtcdHost place, Risk risk, Check before) {
         return fence(place, risk, before, release(place));
     }
 
     /// The same where etcd stays stopped when the plan is taken back: beside the others it would lose what only it has.
-    public static Step hold(Workplace place, Risk risk, Check before) {
+    public static Step hold(EtcdHost place, Risk risk, Check before) {
         return fence(place, risk, before, leaveStopped(place));
     }
 
-    private static Step fence(Workplace place, Risk risk, Check before, Undo undo) {
+    private static Step fence(EtcdHost place, Risk risk, Check before, Undo undo) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -43,7 +43,7 @@ public final class Hosts {
 
     /// Stop what runs with settings that are gone by now, and start it with those that it has. Its log begins at a
     /// snapshot then, so that whoever joins gets its database and not its log.
-    public static List<Step> startAnew(Workplace place, Check serves) {
+    public static List<Step> startAnew(EtcdHost place, Check serves) {
         var at = place.address();
         var unit = place.unit().name();
         var startAgain = new Undo.By("start it again", List.of(new Action.UnmaskAndStart(at, unit)), serves);
@@ -69,7 +69,7 @@ public final class Hosts {
     }
 
     /// Stop and mask what votes until then.
-    static Step stop(Workplace place, Member member, Check before) {
+    static Step stop(EtcdHost place, Member member, Check before) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -84,7 +84,7 @@ public final class Hosts {
     }
 
     /// Whether it is really started, a look decides then: never beside a cluster that lacks what it has.
-    private static Undo release(Workplace place) {
+    private static Undo release(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
         var hasLog =
@@ -97,7 +97,7 @@ public final class Hosts {
                 : leaveStopped(place);
     }
 
-    private static Undo leaveStopped(Workplace place) {
+    private static Undo leaveStopped(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
         return new Undo.By(
@@ -106,7 +106,7 @@ public final class Hosts {
                 new HostCheck.Unmasked(at, unit));
     }
 
-    public static Step setAside(Workplace place, String suffix, Risk risk) {
+    public static Step setAside(EtcdHost place, String suffix, Risk risk) {
         var at = place.address();
         var data = place.data();
         return new Step(
@@ -124,7 +124,7 @@ public final class Hosts {
     }
 
     /// A copy changes nothing that is there, so there is nothing to undo; it stays until somebody deletes it.
-    public static Step copy(Workplace place, String suffix, Risk risk) {
+    public static Step copy(EtcdHost place, String suffix, Risk risk) {
         var at = place.address();
         var data = place.data();
         return new Step(
@@ -139,7 +139,7 @@ public final class Hosts {
     }
 
     /// The backup that etcd 2 has. It changes nothing that is there either.
-    public static Step backUp(Workplace place, String suffix, Check before, Risk risk) {
+    public static Step backUp(EtcdHost place, String suffix, Check before, Risk risk) {
         var at = place.address();
         var data = place.data();
         return new Step(
@@ -153,7 +153,7 @@ public final class Hosts {
                 1800);
     }
 
-    private static Step writeSettings(Workplace place, Overrides.Companion file, Risk risk) {
+    private static Step writeSettings(EtcdHost place, Overrides.Companion file, Risk risk) {
         var at = place.address();
         return new Step(
                 "Write settings " + name(file.path()) + " on " + at,
@@ -169,7 +169,7 @@ public final class Hosts {
                 30);
     }
 
-    private static Step writeDropIn(Workplace place, Overrides overrides, Risk risk) {
+    private static Step writeDropIn(EtcdHost place, Overrides overrides, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -186,7 +186,7 @@ public final class Hosts {
                 30);
     }
 
-    private static Step unmaskAndCompare(Workplace place, Overrides overrides, Check before, Risk risk) {
+    private static Step unmaskAndCompare(EtcdHost place, Overrides overrides, Check before, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -202,7 +202,7 @@ public final class Hosts {
 
     /// The override is in place and systemd computes from it what it should; `before` is asked before the
     /// mask is lifted.
-    public static List<Step> override(Workplace place, Overrides overrides, Check before, Risk risk) {
+    public static List<Step> override(EtcdHost place, Overrides overrides, Check before, Risk risk) {
         var steps = new ArrayList<Step>();
         overrides.companion().ifPresent(file -> steps.add(writeSettings(place, file, risk)));
         steps.add(writeDropIn(place, overrides, risk));
@@ -211,7 +211,7 @@ public final class Hosts {
     }
 
     /// Nothing of ours is in place, and systemd computes what it did before.
-    public static Step unmaskUnchanged(Workplace place, Check before, Risk risk) {
+    public static Step unmaskUnchanged(EtcdHost place, Check before, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -226,7 +226,7 @@ public final class Hosts {
     }
 
     /// The override is gone and systemd computes what it did before; `before` is asked first.
-    public static List<Step> asBefore(Workplace place, Overrides overrides, Check before, Risk risk) {
+    public static List<Step> asBefore(EtcdHost place, Overrides overrides, Check before, Risk risk) {
         var steps = new ArrayList<Step>();
         steps.add(removeDropIn(place, overrides, before, risk));
         overrides.companion().ifPresent(file -> steps.add(removeSettings(place, file, risk)));
@@ -234,7 +234,7 @@ public final class Hosts {
         return steps;
     }
 
-    private static Step removeDropIn(Workplace place, Overrides overrides, Check before, Risk risk) {
+    private static Step removeDropIn(EtcdHost place, Overrides overrides, Check before, Risk risk) {
         var at = place.address();
         return new Step(
                 "Remove the drop-in on " + at,
@@ -247,7 +247,7 @@ public final class Hosts {
                 30);
     }
 
-    private static Step removeSettings(Workplace place, Overrides.Companion file, Risk risk) {
+    private static Step removeSettings(EtcdHost place, Overrides.Companion file, Risk risk) {
         var at = place.address();
         return new Step(
                 "Remove the settings on " + at,
@@ -260,7 +260,7 @@ public final class Hosts {
                 30);
     }
 
-    private static Step reload(Workplace place, Check before, Risk risk) {
+    private static Step reload(EtcdHost place, Check before, Risk risk) {
         var at = place.address();
         return new Step(
                 "Reload systemd on " + at,
@@ -273,7 +273,7 @@ public final class Hosts {
                 30);
     }
 
-    public static Step verifyNextStart(Workplace place, Url peerUrl, ClusterId cluster) {
+    public static Step verifyNextStart(EtcdHost place, Url peerUrl, ClusterId cluster) {
         var at = place.address();
         return new Step(
                 "Verify what the next restart on " + at + " would do",
@@ -286,7 +286,7 @@ public final class Hosts {
                 30);
     }
 
-    public static Step enable(Workplace place) {
+    public static Step enable(EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -303,7 +303,7 @@ public final class Hosts {
 
     /// So that a boot does not bring back a member that the cluster has removed. Before the unit is masked:
     /// a mask until the next boot hides whether a boot would start it.
-    public static Step disable(Workplace place, Risk risk) {
+    public static Step disable(EtcdHost place, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -318,7 +318,7 @@ public final class Hosts {
     }
 
     /// The settings as they were before anything was touched.
-    private static HostCheck.Computed asItWas(Workplace place) {
+    private static HostCheck.Computed asItWas(EtcdHost place) {
         return HostCheck.Computed.asIs(place.address(), place.unit());
     }
 

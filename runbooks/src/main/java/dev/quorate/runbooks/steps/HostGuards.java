@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -24,13 +24,13 @@ public final class HostGuards {
 
     private static final long SPARE_BYTES = 32 * MIB;
 
-    private final Saying saying;
+    private final Refusals refusals;
     private final ClusterState seen;
     private final HostView.Reached host;
     private final HostView.UnitFacts unit;
 
-    public HostGuards(Saying saying, ClusterState seen, Workplace place) {
-        this.saying = saying;
+    public HostGuards(Refusals refusals, ClusterState seen, EtcdHost place) {
+        this.refusals = refusals;
         this.seen = seen;
         this.host = place.host();
         this.unit = place.unit();
@@ -65,7 +65,7 @@ public final class HostGuards {
     public Optional<Refusal> roomForCopy(Generation generation) {
         var copy = host.facts().memberBytes() + SPARE_BYTES;
         var needed = generation == Generation.V2 ? 2 * copy + WAL_BYTES / 2 : copy;
-        return saying.because(
+        return refusals.because(
                 host.facts().freeBytes() < needed,
                 "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
                         + " MiB free; the copy of its data, which is the way back, needs " + needed / MIB + " MiB.",
@@ -81,7 +81,7 @@ public final class HostGuards {
     }
 
     private Optional<Refusal> masked() {
-        return saying.because(
+        return refusals.because(
                 unit.masked(),
                 unit.name() + " on " + host.address() + " is masked, so systemd cannot tell what it would start.",
                 "Lift the mask there with `" + Mask.lift(unit) + "`, which starts nothing, then ask again.");
@@ -89,7 +89,7 @@ public final class HostGuards {
 
     /// The one place that comes before that of our mask.
     private Optional<Refusal> cannotBeMasked() {
-        return saying.because(
+        return refusals.because(
                 unit.fragmentPath().startsWith("/etc/systemd/system.control/"),
                 unit.name() + " on " + host.address() + " is installed as " + unit.fragmentPath()
                         + ", where a runtime mask has no effect, so it could start in the middle.",
@@ -97,7 +97,7 @@ public final class HostGuards {
     }
 
     private Optional<Refusal> needsReload() {
-        return saying.because(
+        return refusals.because(
                 unit.needsReload(),
                 "The files of " + unit.name() + " on " + host.address()
                         + " were changed and systemd has not read them yet; my reload would bring in what you"
@@ -111,7 +111,7 @@ public final class HostGuards {
                 .filter(one ->
                         one.unit().filter(HostView.UnitFacts::forcesNewCluster).isPresent())
                 .findFirst()
-                .map(one -> saying.no(
+                .map(one -> refusals.no(
                         "force-new-cluster is still set on " + one.address()
                                 + ": its next restart would throw every other member out.",
                         "Take the setting out (look for 98-force-new-cluster.conf), `systemctl daemon-reload`,"
@@ -130,7 +130,7 @@ public final class HostGuards {
     }
 
     private Refusal leftover(HostView where, HostView.DropIn file) {
-        return saying.no(
+        return refusals.no(
                 "A temporary drop-in of an earlier repair was left on " + where.address() + ": " + file.path() + ".",
                 "Read it, delete it, `systemctl daemon-reload`, then ask again.");
     }
@@ -138,13 +138,13 @@ public final class HostGuards {
     /// The data directory is one that can be set aside whole.
     public Optional<Refusal> directory() {
         if (unit.setting("ETCD_WAL_DIR").isPresent()) {
-            return Optional.of(saying.no(
+            return Optional.of(refusals.no(
                     "Its log lives apart from its data (ETCD_WAL_DIR is set), and setting only one aside would bring"
                             + " the old id back.",
                     "Do this one by hand; separate WAL directories are not built yet."));
         }
         var data = host.facts().data();
-        return saying.because(
+        return refusals.because(
                 data.isEmpty() || !data.get().path().startsWith("/"),
                 "The settings of " + unit.name() + " on " + host.address() + " name no absolute data directory.",
                 "Set ETCD_DATA_DIR or --data-dir to an absolute path, then ask again.");
@@ -153,13 +153,13 @@ public final class HostGuards {
     /// Two clusters may share their hosts, and one etcd is all that we see of each: it answers at this cluster's
     /// endpoint there, as far as its settings say.
     public Optional<Refusal> serves(List<EndpointView> endpoints) {
-        var ports = Listening.clientPorts(unit);
+        var ports = ListenUrls.clientPorts(unit);
         return endpoints.stream()
                 .map(EndpointView::endpoint)
                 .filter(endpoint -> endpoint.address().equals(host.address()))
                 .filter(endpoint -> !ports.isEmpty() && !ports.contains(endpoint.port()))
                 .findFirst()
-                .map(endpoint -> saying.no(
+                .map(endpoint -> refusals.no(
                         unit.name() + " on " + host.address() + " serves port "
                                 + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
                                 + ", and the endpoint is " + endpoint + ": it may be another cluster's.",
@@ -174,7 +174,7 @@ public final class HostGuards {
                 .data()
                 .flatMap(HostView.DataDirectory::wal)
                 .filter(wal -> !wal.equals(expected))
-                .map(wal -> saying.no(
+                .map(wal -> refusals.no(
                         holdsLogOf(wal) + ", not of member " + member + ": a wrong host, a wrong disk or an old copy.",
                         "Find out whose data this is before anybody touches it."));
     }
@@ -184,8 +184,8 @@ public final class HostGuards {
     public Optional<Refusal> runs(Url peer) {
         return host.facts().data().flatMap(HostView.DataDirectory::wal).isPresent()
                 ? Optional.empty()
-                : Listening.away(unit, peer)
-                        .map(problem -> saying.no(
+                : ListenUrls.away(unit, peer)
+                        .map(problem -> refusals.no(
                                 unit.name() + " on " + host.address()
                                         + " may not be the unit that ran it: it has no log, and it " + problem + ".",
                                 "If another unit did, do this one by hand. If not, correct the settings of "
@@ -197,7 +197,7 @@ public final class HostGuards {
         return host.facts()
                 .data()
                 .flatMap(HostView.DataDirectory::wal)
-                .map(wal -> saying.no(
+                .map(wal -> refusals.no(
                         holdsLogOf(wal) + "; a host that is to join holds none.",
                         "Find out whose data this is. If it is what a removed member left, move its `member` directory"
                                 + " away, then ask again."));
@@ -210,7 +210,7 @@ public final class HostGuards {
 
     private Optional<Refusal> space(long databaseBytes) {
         var needed = WAL_BYTES + 2 * databaseBytes + SPARE_BYTES;
-        return saying.because(
+        return refusals.because(
                 host.facts().freeBytes() < needed,
                 "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
                         + " MiB free; a new member needs " + needed / MIB
@@ -223,7 +223,7 @@ public final class HostGuards {
         return host.facts()
                 .etcdVersion()
                 .filter(installed -> !installed.sameMinor(running))
-                .map(installed -> saying.no(
+                .map(installed -> refusals.no(
                         "etcd " + installed + " is installed on " + host.address() + ", the cluster runs " + running
                                 + "; mixed minor versions belong into an upgrade.",
                         "Install " + running + " there, then ask again."));

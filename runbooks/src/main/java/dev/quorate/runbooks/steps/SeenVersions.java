@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
@@ -9,18 +9,18 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Which version of etcd was seen where, by endpoint or host.
-public record Ages(SortedMap<String, Version> seen) {
-    public Ages {
+public record SeenVersions(SortedMap<String, Version> seen) {
+    public SeenVersions {
         seen = Collections.unmodifiableSortedMap(new TreeMap<>(seen));
     }
 
     /// As the members say that answer.
-    public static Ages ofMembers(ClusterState seen) {
+    public static SeenVersions ofMembers(ClusterState seen) {
         var ages = new TreeMap<String, Version>();
         seen.answered()
                 .forEach(view -> ages.put(
                         view.endpoint().address().value(), view.status().version()));
-        return new Ages(ages);
+        return new SeenVersions(ages);
     }
 
     /// Some are of one generation and some of the other.

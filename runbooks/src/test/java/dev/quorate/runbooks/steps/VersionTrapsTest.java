@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// A learner that somebody added and never promoted: one step away from being a healthy voter more.
-public record Learners(Situation now, Saying saying) {
+public record Learners(PlanContext now, Refusals refusals) {
     /// Applied entries that a learner may lack before we ask for its promotion; the server itself wants 90 %.
     public static final long ENTRIES_BEHIND = 1000;
 
@@ -18,7 +18,7 @@ public record Learners(Situation now, Saying saying) {
     public Optional<Refusal> forgotten() {
         return now.health().learners().stream()
                 .findFirst()
-                .map(learner -> saying.no(
+                .map(learner -> refusals.no(
                         "There is a learner, " + learner.id() + " at " + learner.where() + ": " + state(learner) + ".",
                         instead(learner)));
     }
@@ -27,7 +27,7 @@ public record Learners(Situation now, Saying saying) {
     public Optional<Refusal> notReady(Member learner) {
         return isInSync(learner)
                 ? Optional.empty()
-                : Optional.of(saying.no(capital(state(learner)) + ".", instead(learner)));
+                : Optional.of(refusals.no(capital(state(learner)) + ".", instead(learner)));
     }
 
     public static Check inSync(Member learner) {

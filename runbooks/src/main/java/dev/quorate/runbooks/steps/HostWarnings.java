@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// What the approver must know of the hosts and no step says.
-public final class Surroundings {
+public final class HostWarnings {
     private static final Duration SKEW = Duration.ofSeconds(1);
 
-    private Surroundings() {}
+    private HostWarnings() {}
 
     public static List<String> of(ClusterState seen) {
         var remarks = new ArrayList<>(DataGuards.remarks(seen));

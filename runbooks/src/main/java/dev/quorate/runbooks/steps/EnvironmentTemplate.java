@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
@@ -15,10 +15,10 @@ import java.util.function.Predicate;
 /// variables are unset, and the new values go into the environment, for a flag and its variable together would be
 /// fatal (since 3.4). Where the unit reads an EnvironmentFile, the values go into another one after it, for a file
 /// beats a variable.
-record EnvironmentTemplate(Saying saying, Address at, HostView.UnitFacts unit, String stamp) {
+record EnvironmentTemplate(Refusals refusals, Address at, HostView.UnitFacts unit, String stamp) {
     Overrides.Made with(Bootstrap bootstrap) {
         if (!Address.isValid(bootstrap.name())) {
-            return Overrides.unfit(saying, at, unit, "gives the member a name that would have to be quoted");
+            return Overrides.unfit(refusals, at, unit, "gives the member a name that would have to be quoted");
         }
         var settings = bootstrap.settings();
         var named = unit.memberName().equals(bootstrap.name());
@@ -50,7 +50,7 @@ record EnvironmentTemplate(Saying saying, Address at, HostView.UnitFacts unit, S
         return without(started, dropped).equals(started)
                 ? made.apply(arguments)
                 : Overrides.unfit(
-                        saying,
+                        refusals,
                         at,
                         unit,
                         "has " + what + " in "
@@ -62,7 +62,7 @@ record EnvironmentTemplate(Saying saying, Address at, HostView.UnitFacts unit, S
     private Overrides.Made made(SortedMap<String, String> settings, List<String> unset, List<String> arguments) {
         if (!arguments.equals(unit.arguments()) && !arguments.stream().allMatch(Overrides::canBeQuoted)) {
             return Overrides.unfit(
-                    saying, at, unit, "has bootstrap flags on an ExecStart with characters that I cannot write anew");
+                    refusals, at, unit, "has bootstrap flags on an ExecStart with characters that I cannot write anew");
         }
         var environment = new TreeMap<>(unit.environment());
         unset.forEach(environment::remove);

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
@@ -39,21 +39,21 @@ public record Overrides(String path, String content, Optional<Companion> compani
     public record Unfit(Refusal no) implements Made {}
 
     /// To join a cluster as a new member.
-    public static Made joining(Saying saying, Workplace place, Bootstrap bootstrap, String stamp) {
+    public static Made joining(Refusals refusals, EtcdHost place, Bootstrap bootstrap, String stamp) {
         var at = place.address();
         var unit = place.unit();
         if (isUnread(unit)) {
-            return unfit(saying, at, unit, "reads a configuration file that I could not read");
+            return unfit(refusals, at, unit, "reads a configuration file that I could not read");
         }
         return withTime(
                 place,
                 unit.configFile().isPresent()
-                        ? new FileTemplate(saying, at, unit, place.owner(), stamp).with(bootstrap)
-                        : new EnvironmentTemplate(saying, at, unit, stamp).with(bootstrap));
+                        ? new FileTemplate(refusals, at, unit, place.owner(), stamp).with(bootstrap)
+                        : new EnvironmentTemplate(refusals, at, unit, stamp).with(bootstrap));
     }
 
     /// A start that systemd ends after some time would get a large database from its beginning again and again.
-    private static Made withTime(Workplace place, Made made) {
+    private static Made withTime(EtcdHost place, Made made) {
         return made instanceof Fit(var fit) && place.host().facts().symptoms().startSeconds() > 0
                 ? new Fit(new Overrides(
                         fit.path, fit.content + "TimeoutStartSec=infinity\n", fit.companion, fit.computed))
@@ -61,18 +61,18 @@ public record Overrides(String path, String content, Optional<Companion> compani
     }
 
     /// To start alone from the data that is there.
-    public static Made standingAlone(Saying saying, Workplace place, String stamp) {
+    public static Made standingAlone(Refusals refusals, EtcdHost place, String stamp) {
         var at = place.address();
         var unit = place.unit();
         if (isUnread(unit)) {
-            return unfit(saying, at, unit, "reads a configuration file that I could not read");
+            return unfit(refusals, at, unit, "reads a configuration file that I could not read");
         }
         var settings = Bootstrap.alone(place.version().generation());
         return withTime(
                 place,
                 unit.configFile().isPresent()
-                        ? new FileTemplate(saying, at, unit, place.owner(), stamp).forced(settings)
-                        : new EnvironmentTemplate(saying, at, unit, stamp).forced(settings));
+                        ? new FileTemplate(refusals, at, unit, place.owner(), stamp).forced(settings)
+                        : new EnvironmentTemplate(refusals, at, unit, stamp).forced(settings));
     }
 
     /// Beside a configuration file etcd ignores all that a drop-in could say.
@@ -130,8 +130,8 @@ public record Overrides(String path, String content, Optional<Companion> compani
                 .allMatch(c -> c < 128 && (Character.isLetterOrDigit(c) || "._:/=,@+-[]${}".indexOf(c) >= 0));
     }
 
-    static Unfit unfit(Saying saying, Address at, HostView.UnitFacts unit, String why) {
-        return new Unfit(saying.no(
+    static Unfit unfit(Refusals refusals, Address at, HostView.UnitFacts unit, String why) {
+        return new Unfit(refusals.no(
                 unit.name() + " on " + at + " " + why + ".",
                 "I have no safe drop-in for that: do this one by hand, or move its bootstrap settings into "
                         + "Environment= lines of a drop-in."));

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// What helps more than a plan would, and costs less: asked before any plan that gives a member up or brings one in.
-public record MildCures(Saying saying, ClusterState seen) {
+public record MildCures(Refusals refusals, ClusterState seen) {
     /// What systemd calls the end of a unit that a person has stopped, in the middle of its restarts or not.
     private static final Set<String> STOPPED = Set.of("success", "exit-code", "timeout");
 
@@ -29,7 +29,7 @@ public record MildCures(Saying saying, ClusterState seen) {
         return seen.health() instanceof ClusterHealth.Clear health
                 ? Optional.of(BesideDisk.in(seen, health))
                         .filter(BesideDisk::isMajority)
-                        .map(found -> saying.no(
+                        .map(found -> refusals.no(
                                 "The majority runs without its disks: on " + found.addresses()
                                         + " nothing is mounted where the data belongs, so these members may have begun"
                                         + " empty, and the cluster's data may lie on the disks.",
@@ -41,7 +41,7 @@ public record MildCures(Saying saying, ClusterState seen) {
     }
 
     private Optional<Refusal> fullDatabase() {
-        return FreeingSpace.in(seen).map(space -> saying.no(space.why(), space.instead()));
+        return FreeingSpace.in(seen).map(space -> refusals.no(space.why(), space.instead()));
     }
 
     /// Where quorum is lost, because members do not come up for reasons that their hosts show.
@@ -51,7 +51,7 @@ public record MildCures(Saying saying, ClusterState seen) {
                 .map(HostView.Reached.class::cast)
                 .filter(host -> cause(host).isPresent())
                 .toList();
-        return saying.because(
+        return refusals.because(
                 !down.isEmpty(),
                 "No endpoint can read from a quorum, and members do not come up or do not find each other. "
                         + sentences(down, host -> cause(host).orElseThrow().why()),
@@ -75,18 +75,18 @@ public record MildCures(Saying saying, ClusterState seen) {
     }
 
     /// Whatever keeps etcd from starting there would keep a new member from it, too, after the old one was removed.
-    public Optional<Refusal> onHost(Workplace place) {
+    public Optional<Refusal> onHost(EtcdHost place) {
         return Diagnosis.of(seen, place.host())
-                .map(found -> saying.no(found.why(), found.instead(seen, place.host(), "again")))
+                .map(found -> refusals.no(found.why(), found.instead(seen, place.host(), "again")))
                 .or(() -> script(place));
     }
 
     /// Somebody has stopped it, or nothing has started it since the boot, and its data is there. One that was killed or
     /// that panics needs more than a start.
-    public Optional<Refusal> stopped(Workplace place) {
+    public Optional<Refusal> stopped(EtcdHost place) {
         var unit = place.unit();
         var symptoms = place.host().facts().symptoms();
-        return saying.because(
+        return refusals.because(
                 unit.activeState().equals("inactive")
                         && !unit.masked()
                         && STOPPED.contains(symptoms.result())
@@ -102,7 +102,7 @@ public record MildCures(Saying saying, ClusterState seen) {
     }
 
     /// What is left of a member that somebody has removed: its id never comes back, however often etcd is started.
-    public Optional<Refusal> removed(Situation now, HostView.Reached host) {
+    public Optional<Refusal> removed(PlanContext now, HostView.Reached host) {
         return host.unit()
                 .flatMap(unit -> host.facts()
                         .data()
@@ -114,7 +114,7 @@ public record MildCures(Saying saying, ClusterState seen) {
 
     private Refusal removed(
             HostView.Reached host, HostView.UnitFacts unit, HostView.DataDirectory data, MemberId member) {
-        return saying.no(
+        return refusals.no(
                 host.address() + " holds the data of member " + member
                         + ", which somebody has removed from the cluster; a removed member never comes back.",
                 "On " + host.address() + ": `systemctl stop " + unit.name() + "`, then `mv -nT " + data.path()
@@ -123,14 +123,14 @@ public record MildCures(Saying saying, ClusterState seen) {
     }
 
     /// A script may hand etcd flags that no setting shows; our variables beside them would end it.
-    private Optional<Refusal> script(Workplace place) {
+    private Optional<Refusal> script(EtcdHost place) {
         return place.host().facts().symptoms().scriptFlags().stream()
                 .filter(Bootstrap::hasFlag)
                 .findFirst()
                 .map(flag -> {
                     var variable = Bootstrap.variable(flag);
                     var unit = place.unit();
-                    return saying.no(
+                    return refusals.no(
                             unit.script() + ", which " + unit.name() + " runs on " + place.address()
                                     + ", is a script that hands etcd " + flag
                                     + ". A new member needs another value, and"

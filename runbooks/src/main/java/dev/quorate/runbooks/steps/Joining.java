@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
@@ -22,7 +22,7 @@ import java.util.List;
 /// - `version`: what the members run
 /// - `suffix`: ends the names of what is set aside
 public record Joining(
-        Workplace place, Url peerUrl, ClusterId cluster, Version version, Overrides overrides, String suffix) {
+        EtcdHost place, Url peerUrl, ClusterId cluster, Version version, Overrides overrides, String suffix) {
     private Address at() {
         return place.address();
     }
@@ -37,7 +37,7 @@ public record Joining(
 
     /// Stop and mask; `before` is the reason why this may be done to what runs there.
     public Step fence(Check before) {
-        return Hosts.fence(place, Risk.CHANGING, before);
+        return HostSteps.fence(place, Risk.CHANGING, before);
     }
 
     /// The same as `toVoter` where its old member was removed: the log of that one never comes back.
@@ -55,7 +55,7 @@ public record Joining(
     /// no learners it is added when it only has to be started.
     public List<Step> toVoter() {
         var steps = new ArrayList<Step>();
-        steps.add(Hosts.setAside(place, suffix, Risk.CHANGING));
+        steps.add(HostSteps.setAside(place, suffix, Risk.CHANGING));
         if (learner()) {
             steps.add(add());
             steps.addAll(override());
@@ -77,14 +77,14 @@ public record Joining(
     }
 
     private List<Step> override() {
-        return Hosts.override(place, overrides, new HostCheck.NoData(at(), data()), Risk.CHANGING);
+        return HostSteps.override(place, overrides, new HostCheck.NoData(at(), data()), Risk.CHANGING);
     }
 
     /// The same as `toVoterAgain` beside a lone voter and without learners: its add takes the quorum until it has
     /// started.
     public List<Step> toSecondVoter(MemberId lone) {
         var steps = new ArrayList<Step>();
-        steps.add(Hosts.setAside(place, suffix, Risk.CHANGING).forGood());
+        steps.add(HostSteps.setAside(place, suffix, Risk.CHANGING).forGood());
         steps.addAll(override());
         steps.add(new Step(
                 "Add a voter at " + peerUrl + ": no quorum till start",
@@ -102,11 +102,12 @@ public record Joining(
     /// Leaves nothing of ours behind and proves it. A unit that no boot would start is enabled.
     public List<Step> tidy() {
         var steps = new ArrayList<Step>();
-        steps.addAll(Hosts.asBefore(place, overrides, new ClusterCheck.Answers(at(), unit(), peerUrl), Risk.CHANGING));
+        steps.addAll(
+                HostSteps.asBefore(place, overrides, new ClusterCheck.Answers(at(), unit(), peerUrl), Risk.CHANGING));
         if (place.unit().enablement().equals("disabled")) {
-            steps.add(Hosts.enable(place));
+            steps.add(HostSteps.enable(place));
         }
-        steps.add(Hosts.verifyNextStart(place, peerUrl, cluster));
+        steps.add(HostSteps.verifyNextStart(place, peerUrl, cluster));
         return steps;
     }
 

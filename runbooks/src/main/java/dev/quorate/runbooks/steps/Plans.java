@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -18,15 +18,15 @@ public final class Plans {
     private Plans() {}
 
     /// A plan for a cluster that can be seen clearly and has a quorum.
-    public static Planned withQuorum(Ask ask, ClusterState seen, Function<Situation, Planned> plan) {
+    public static Planned withQuorum(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
         return switch (seen.health()) {
-            case ClusterHealth.Blind(var reasons) -> Saying.nothingFor(ask).blind(reasons);
+            case ClusterHealth.Blind(var reasons) -> Refusals.nothingFor(ask).blind(reasons);
             case ClusterHealth.NoQuorum(var findings) ->
-                new MildCures(Saying.nothingFor(ask), seen)
+                new MildCures(Refusals.nothingFor(ask), seen)
                         .withoutQuorum()
-                        .orElseGet(() -> Saying.nothingFor(ask).noQuorum(findings, Copies.held(seen)));
+                        .orElseGet(() -> Refusals.nothingFor(ask).noQuorum(findings, Copies.held(seen)));
             case ClusterHealth.Clear health -> {
-                var now = new Situation(ask, seen, health);
+                var now = new PlanContext(ask, seen, health);
                 yield unplannable(now)
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> VersionTraps.on(now, plan.apply(now)));
@@ -35,34 +35,34 @@ public final class Plans {
     }
 
     /// Nobody healthy to work with, two generations at once, or one of which no backup can be made.
-    private static Optional<Refusal> unplannable(Situation now) {
-        var saying = Saying.nothingFor(now.ask());
-        return saying.nobodyHealthy(now.health())
-                .or(() -> saying.generations(Ages.ofMembers(now.seen())))
+    private static Optional<Refusal> unplannable(PlanContext now) {
+        var refusals = Refusals.nothingFor(now.ask());
+        return refusals.nobodyHealthy(now.health())
+                .or(() -> refusals.generations(SeenVersions.ofMembers(now.seen())))
                 .or(() -> now.generation() == Generation.V2
                                 && now.backupPlaces().findAny().isEmpty()
-                        ? Optional.of(saying.noPlaceForABackup(now.version()))
+                        ? Optional.of(refusals.noPlaceForABackup(now.version()))
                         : Optional.empty());
     }
 
     /// A plan in which this place becomes a member beside these; under the name that its own settings give
     /// it, so that the next start without the drop-in publishes the same.
     public static Planned joining(
-            Situation now,
-            Saying saying,
-            Workplace place,
+            PlanContext now,
+            Refusals refusals,
+            EtcdHost place,
             List<Member> others,
             Url peerUrl,
             Function<Joining, Planned> plan) {
         var name = place.unit().memberName();
-        return joining(now, saying, place, others, peerUrl, name, plan);
+        return joining(now, refusals, place, others, peerUrl, name, plan);
     }
 
     /// Under another name. etcd starts only where `initial-cluster` names the one URL that was added.
     public static Planned joining(
-            Situation now,
-            Saying saying,
-            Workplace place,
+            PlanContext now,
+            Refusals refusals,
+            EtcdHost place,
             List<Member> others,
             Url peerUrl,
             String name,
@@ -70,7 +70,7 @@ public final class Plans {
         var seats = others.stream()
                 .map(member -> new Bootstrap.Seat(member.id().hex(), member.peerUrls()))
                 .toList();
-        return Overrides.joining(saying, place, new Bootstrap(seats, name, List.of(peerUrl)), Stamp.of(now.seen()))
+        return Overrides.joining(refusals, place, new Bootstrap(seats, name, List.of(peerUrl)), Stamp.of(now.seen()))
                 .asPlan(overrides -> plan.apply(new Joining(
                         place, peerUrl, now.health().id(), now.version(), overrides, Stamp.suffix(now.seen()))));
     }

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /// missing.
 ///
 /// - `own`: the member that was already added for this host
-record Remarks(ClusterState seen, NewHost host, Optional<Member> own, List<Port> clientPorts, List<Port> peerPorts) {
+record ProvisionRemarks(
+        ClusterState seen, NewHost host, Optional<Member> own, List<Port> clientPorts, List<Port> peerPorts) {
     List<String> list() {
         return Stream.of(List.of(addFirst(), untilTheList(), firstStartOnly()), tls())
                 .flatMap(List::stream)

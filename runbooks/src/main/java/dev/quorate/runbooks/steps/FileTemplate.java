@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /// For units with a configuration file, beside which etcd ignores every variable and flag: a copy of the
 /// file for one start, without its bootstrap keys and with the new ones, and a drop-in that points there.
-record FileTemplate(Saying saying, Address at, HostView.UnitFacts unit, String owner, String stamp) {
+record FileTemplate(Refusals refusals, Address at, HostView.UnitFacts unit, String owner, String stamp) {
     private static final String FLAG = "--config-file";
 
     Overrides.Made with(Bootstrap bootstrap) {
@@ -34,16 +34,16 @@ record FileTemplate(Saying saying, Address at, HostView.UnitFacts unit, String o
         var file = unit.configFile().orElseThrow();
         if (file.settings().isEmpty()) {
             return Overrides.unfit(
-                    saying, at, unit, "reads " + file.path() + ", which is no list of keys that I can read");
+                    refusals, at, unit, "reads " + file.path() + ", which is no list of keys that I can read");
         }
         if (!unit.arguments().stream().allMatch(Overrides::isPlain) || !named(file)) {
-            return Overrides.unfit(saying, at, unit, "names its configuration file in a way that I cannot rewrite");
+            return Overrides.unfit(refusals, at, unit, "names its configuration file in a way that I cannot rewrite");
         }
         Predicate<String> gone = key -> dropped.test(key) || added.containsKey(key);
         var kept = without(file.text(), gone);
         if (kept.isEmpty()) {
             return Overrides.unfit(
-                    saying, at, unit, "reads " + file.path() + ", whose keys do not begin lines of their own");
+                    refusals, at, unit, "reads " + file.path() + ", whose keys do not begin lines of their own");
         }
         var settings = new TreeMap<>(file.settings());
         settings.keySet().removeIf(key -> gone.test(key.split("\\.", 2)[0]));

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DataComparison;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class VersionTraps {
     private VersionTraps() {}
 
-    static Planned on(Situation now, Planned planned) {
+    static Planned on(PlanContext now, Planned planned) {
         if (!(planned instanceof Plan plan)) {
             return planned;
         }
@@ -58,7 +58,7 @@ public final class VersionTraps {
     }
 
     /// Nothing is wrong, so there is time to install another release first.
-    private static boolean isCalm(Situation now) {
+    private static boolean isCalm(PlanContext now) {
         var health = now.health();
         return health.quorum().healthy() == health.quorum().voters()
                 && health.quorum().failureTolerance() > 0
@@ -66,9 +66,9 @@ public final class VersionTraps {
                 && !(DataComparison.of(now.seen(), health) instanceof DataComparison.Different);
     }
 
-    private static Refusal installFirst(Situation now, Version version) {
+    private static Refusal installFirst(PlanContext now, Version version) {
         var row = VersionEffect.RESTART_PANICS;
-        return Saying.nothingFor(now.ask())
+        return Refusals.nothingFor(now.ask())
                 .no(
                         "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
                         "Nothing is wrong yet, so install the newest " + version.major() + "." + version.minor()

@@ -1,4 +1,4 @@
-package dev.quorate.runbooks.building;
+package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a plan for a cluster with a quorum starts from, and the steps that most of such plans have.
-public record Situation(Ask ask, ClusterState seen, ClusterHealth.Clear health) {
+public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health) {
     /// The oldest version among the healthy: what it can do, all can.
     public Version version() {
         return health.versions().stream().min(Version::compareTo).orElseThrow();
@@ -69,12 +69,12 @@ public record Situation(Ask ask, ClusterState seen, ClusterHealth.Clear health) 
         var steps = new ArrayList<>(changes);
         var healthy = forecast(changes).last().healthy();
         if (healthy > 1) {
-            steps.add(Verifying.sameData(ask, healthy));
+            steps.add(VerifySteps.sameData(ask, healthy));
         }
         var focus = new ArrayList<>(places);
         var remarks = new ArrayList<>(words);
         if (healthy > 1) {
-            Verifying.cost(seen).ifPresent(remarks::add);
+            VerifySteps.cost(seen).ifPresent(remarks::add);
         }
         if (generation() == Generation.V2) {
             backedUp(steps)
@@ -103,7 +103,7 @@ public record Situation(Ask ask, ClusterState seen, ClusterHealth.Clear health) 
                 .filter(Action.BackUpData.class::isInstance)
                 .map(action -> ((Action.BackUpData) action).host())
                 .flatMap(host -> backupPlaces().filter(place -> place.address().equals(host)))
-                .map(Workplace::focus);
+                .map(EtcdHost::focus);
     }
 
     /// How quorum would go through these steps.
@@ -132,18 +132,18 @@ public record Situation(Ask ask, ClusterState seen, ClusterHealth.Clear health) 
         };
     }
 
-    private Step backupAt(Workplace place) {
-        return Hosts.backUp(place, Stamp.suffix(seen), new Check.Anything(), Risk.CHANGING);
+    private Step backupAt(EtcdHost place) {
+        return HostSteps.backUp(place, Stamp.suffix(seen), new Check.Anything(), Risk.CHANGING);
     }
 
     /// Where `etcdctl backup` can be said: on the hosts of healthy voters, first of a follower that has
     /// applied most.
-    Stream<Workplace> backupPlaces() {
+    Stream<EtcdHost> backupPlaces() {
         return trusted()
                 .sorted(bestSource().reversed())
                 .flatMap(member -> seen.answeringAs(member.id()).stream())
                 .flatMap(view ->
-                        Workplace.holding(
+                        EtcdHost.holding(
                                 seen.host(view.endpoint().address()),
                                 view.status().memberId())
                                 .stream());
@@ -207,7 +207,7 @@ public record Situation(Ask ask, ClusterState seen, ClusterHealth.Clear health) 
     }
 
     public Step waitUntilAnotherLeads(Member member) {
-        return Verifying.that(
+        return VerifySteps.that(
                 ask,
                 "Wait until another member than " + member.where() + " leads",
                 new ClusterCheck.LedByAnother(member.id()),
@@ -246,7 +246,7 @@ public record Situation(Ask ask, ClusterState seen, ClusterHealth.Clear health) 
                 && left.members().stream().allMatch(member -> member.voter() && left.healthy(member));
         return calm
                 ? verifyHealth(left.members().size())
-                : Verifying.that(
+                : VerifySteps.that(
                         ask,
                         "Verify that the " + left.healthyVoters().size() + " healthy voters still are",
                         new ClusterCheck.HealthyVoters(left.healthyVoters().size()),
@@ -254,6 +254,6 @@ public record Situation(Ask ask, ClusterState seen, ClusterHealth.Clear health) 
     }
 
     public Step verifyHealth(int voters) {
-        return Verifying.allHealthy(ask, voters, health.revision(), 60);
+        return VerifySteps.allHealthy(ask, voters, health.revision(), 60);
     }
 }
