@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 
 /// A majority still has its data and was only stopped: all are started, none is waited for before all run,
 /// for one alone finds no quorum (k0sproject/k0sctl#561). Nothing is lost, not even the last write.
-record JointStart(Ask ask, Wreck wreck) {
+record JointStart(Ask ask, LostCluster cluster) {
     Plan plan(List<Survivor> survivors) {
         var steps = new ArrayList<Step>();
         var empty = heldDown(survivors);
         empty.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
         survivors.forEach(one -> steps.add(start(one.place())));
         var voters = (int)
-                survivors.stream().filter(one -> !one.isLearner(wreck.seen())).count();
+                survivors.stream().filter(one -> !one.isLearner(cluster.seen())).count();
         steps.add(VerifySteps.that(
                 ask, "Verify that " + voters + " voters are healthy", new ClusterCheck.HealthyVoters(voters), 120));
         steps.add(VerifySteps.sameData(ask, voters));
@@ -42,9 +42,9 @@ record JointStart(Ask ask, Wreck wreck) {
                 ask,
                 survivors.getFirst().log().cluster(),
                 version(survivors).toString(),
-                wreck.seen().at(),
-                Fingerprint.of(wreck.seen()),
-                wreck.arithmetic(),
+                cluster.seen().at(),
+                Fingerprint.of(cluster.seen()),
+                cluster.arithmetic(),
                 Stream.concat(survivors.stream().map(Survivor::place), empty.stream())
                         .map(EtcdHost::focus)
                         .toList(),
@@ -59,9 +59,9 @@ record JointStart(Ask ask, Wreck wreck) {
         var whole = survivors.stream()
                 .filter(one -> survivors.stream().noneMatch(other -> other.hasCommittedWhatIsMissingOn(one)))
                 .toList();
-        return wreck.isMajority(whole)
+        return cluster.isMajority(whole)
                 ? List.of()
-                : wreck.places().stream()
+                : cluster.places().stream()
                         .filter(place -> !place.unit().stopped())
                         .filter(place -> survivors.stream()
                                 .noneMatch(one -> one.place().address().equals(place.address())))
@@ -70,31 +70,31 @@ record JointStart(Ask ask, Wreck wreck) {
 
     private List<String> remarks(List<Survivor> survivors) {
         var remarks = new ArrayList<String>();
-        remarks.add(survivors.size() + " of " + wreck.arithmetic().seats().size()
+        remarks.add(survivors.size() + " of " + cluster.arithmetic().seats().size()
                 + " members have their data and can be started: that loses nothing, so nobody is made a cluster of"
                 + " one");
         survivors.forEach(one -> remarks.add(one.line()));
-        wreck.memberHosts().stream()
+        cluster.memberHosts().stream()
                 .filter(address -> survivors.stream()
                         .noneMatch(one -> one.place().address().equals(address)))
                 .forEach(address -> remarks.add(address + " stays as it is: when the others have a quorum, ask `"
                         + (isReached(address) ? "replace" : "remove") + " member " + address + "`"));
-        if (wreck.generation() == Generation.V2) {
+        if (cluster.generation() == Generation.V2) {
             remarks.add(SecondGeneration.ofStoppedHosts(version(survivors)));
         }
-        remarks.addAll(wreck.remarks());
-        remarks.addAll(HostWarnings.of(wreck.seen()));
+        remarks.addAll(cluster.remarks());
+        remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks;
     }
 
     private Version version(List<Survivor> survivors) {
-        return wreck.generation() == Generation.V2
-                ? wreck.ages().oldest()
+        return cluster.generation() == Generation.V2
+                ? cluster.ages().oldest()
                 : survivors.getFirst().place().version();
     }
 
     private boolean isReached(Address address) {
-        return wreck.seen().facts(address).isPresent();
+        return cluster.seen().facts(address).isPresent();
     }
 
     /// Work on a host of a cluster without quorum is a disaster's by its guards; what it can hurt is nothing
@@ -107,7 +107,7 @@ record JointStart(Ask ask, Wreck wreck) {
                 Risk.DISASTER,
                 at.value(),
                 new Check.Anything(),
-                new Action.Start(at, unit, wreck.peerUrl(place)),
+                new Action.Start(at, unit, cluster.peerUrl(place)),
                 new HostCheck.Runs(at, unit),
                 new Undo.NotNeeded(),
                 60);

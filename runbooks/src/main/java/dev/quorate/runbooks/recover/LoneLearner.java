@@ -8,9 +8,9 @@ import java.util.Optional;
 
 /// A learner that has the data. etcd ends with a panic when it is told to go on alone from a learner's data, but its
 /// database makes a new cluster as a snapshot does.
-record LoneLearner(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
+record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
     Optional<Refusal> refusal() {
-        return chosen.isLearner(wreck.seen())
+        return chosen.isLearner(cluster.seen())
                 ? Optional.of(refusals.no(
                         chosen.place().address() + " was a learner, and etcd panics when a learner is started alone"
                                 + " (`removed all voters`). " + chosen.holds() + ".",
@@ -28,7 +28,7 @@ record LoneLearner(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
         var place = chosen.place();
         var data = place.data();
         var name = place.unit().memberName();
-        var url = wreck.peerUrl(place);
+        var url = cluster.peerUrl(place);
         var tool = place.host().facts().restorer().orElse("etcdutl");
         return List.of(
                 "`mv -nT " + data + "/member " + data + "/member.learner`",

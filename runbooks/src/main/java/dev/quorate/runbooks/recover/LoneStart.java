@@ -36,13 +36,13 @@ import java.util.Optional;
 
 /// One survivor starts alone with force-new-cluster, the setting goes at once, and the others join it anew,
 /// one after the other, as learners first.
-record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
+record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
     Planned plan() {
-        return new LoneLearner(ask, wreck, refusals, chosen)
+        return new LoneLearner(ask, cluster, refusals, chosen)
                 .refusal()
                 .or(this::room)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Overrides.standingAlone(refusals, chosen.place(), Stamp.of(wreck.seen()))
+                .orElseGet(() -> Overrides.standingAlone(refusals, chosen.place(), Stamp.of(cluster.seen()))
                         .asPlan(forced -> joined(forced, others(), List.of())));
     }
 
@@ -52,32 +52,34 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
             return plan(forced, joining);
         }
         var next = left.getFirst();
-        return Newcomers.after(wreck, chosen, joining).overrides(refusals, next).asPlan(overrides -> {
-            var more = new ArrayList<>(joining);
-            more.add(new Joining(
-                    next,
-                    wreck.peerUrl(next),
-                    chosen.log().cluster(),
-                    version(),
-                    overrides,
-                    Stamp.suffix(wreck.seen())));
-            return joined(forced, left.subList(1, left.size()), more);
-        });
+        return JoinedMembers.after(cluster, chosen, joining)
+                .overrides(refusals, next)
+                .asPlan(overrides -> {
+                    var more = new ArrayList<>(joining);
+                    more.add(new Joining(
+                            next,
+                            cluster.peerUrl(next),
+                            chosen.log().cluster(),
+                            version(),
+                            overrides,
+                            Stamp.suffix(cluster.seen())));
+                    return joined(forced, left.subList(1, left.size()), more);
+                });
     }
 
     /// Who might hold more than the chosen one. Where a majority that has lost data makes way for it, the approvers
     /// know.
     private List<Address> rivals() {
-        return Outdone.by(ask, wreck).isPresent()
+        return StaleMajority.by(ask, cluster).isPresent()
                 ? List.of()
-                : wreck.survivors().stream()
+                : cluster.survivors().stream()
                         .map(one -> one.place().address())
                         .filter(address -> !address.equals(at()))
                         .toList();
     }
 
     private List<EtcdHost> others() {
-        return wreck.places().stream()
+        return cluster.places().stream()
                 .filter(place -> !place.address().equals(at()))
                 .toList();
     }
@@ -85,9 +87,9 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
     private Optional<Refusal> room() {
         return others().stream()
                 .flatMap(place ->
-                        new HostGuards(refusals, wreck.seen(), place).roomFor(version(), databaseBytes()).stream())
+                        new HostGuards(refusals, cluster.seen(), place).roomFor(version(), databaseBytes()).stream())
                 .findFirst()
-                .or(() -> new HostGuards(refusals, wreck.seen(), chosen.place()).roomForCopy(wreck.generation()));
+                .or(() -> new HostGuards(refusals, cluster.seen(), chosen.place()).roomForCopy(cluster.generation()));
     }
 
     /// Of the chosen one, whose data all others get: what its files take without the two empty log segments.
@@ -112,7 +114,7 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
         if (isOld()) {
             steps.add(HostSteps.backUp(
                     chosen.place(),
-                    Stamp.suffix(wreck.seen()),
+                    Stamp.suffix(cluster.seen()),
                     new HostCheck.Fenced(at(), chosen.place().unit().name()),
                     Risk.DISASTER));
         }
@@ -139,9 +141,9 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
                 ask,
                 chosen.log().cluster(),
                 version().toString(),
-                wreck.seen().at(),
-                Fingerprint.of(wreck.seen()),
-                wreck.arithmetic(),
+                cluster.seen().at(),
+                Fingerprint.of(cluster.seen()),
+                cluster.arithmetic(),
                 all.stream().map(EtcdHost::focus).toList(),
                 remarks(steps),
                 steps);
@@ -150,7 +152,7 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
     /// If the plan is taken back, the others may be a majority that lacks what this one has.
     private Step fenceChosen() {
         var anything = new Check.Anything();
-        return Outdone.by(ask, wreck).isPresent() || wreck.isOutvoted(wreck.survivors())
+        return StaleMajority.by(ask, cluster).isPresent() || cluster.isOutvoted(cluster.survivors())
                 ? HostSteps.hold(chosen.place(), Risk.DISASTER, anything)
                 : HostSteps.fence(chosen.place(), Risk.DISASTER, anything);
     }
@@ -162,7 +164,7 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
                 .filter(place -> place.unit().startsAtBoot())
                 .filter(place -> hasLog(place) || canFound(place.unit()))
                 .toList();
-        return 2 * found.size() > wreck.arithmetic().seats().size() ? found : List.of();
+        return 2 * found.size() > cluster.arithmetic().seats().size() ? found : List.of();
     }
 
     private static boolean hasLog(EtcdHost place) {
@@ -180,7 +182,7 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
 
     private List<Step> alone(Overrides forced) {
         var place = chosen.place();
-        var url = wreck.peerUrl(place);
+        var url = cluster.peerUrl(place);
         var alone = new ClusterCheck.StandsAlone(chosen.log().member());
         var steps = new ArrayList<Step>();
         steps.addAll(HostSteps.override(place, forced, copied(place), Risk.DISASTER));
@@ -225,7 +227,7 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
                 "stop it, put the copy back, without what was written since",
                 List.of(
                         new Action.Fence(at(), place.unit().name()),
-                        new Action.SetAside(at(), place.data(), Stamp.suffix(wreck.seen()) + "-forced"),
+                        new Action.SetAside(at(), place.data(), Stamp.suffix(cluster.seen()) + "-forced"),
                         new Action.PutBack(at(), place.data(), copySuffix())),
                 new HostCheck.NothingAside(at(), place.data(), copySuffix()));
     }
@@ -238,17 +240,17 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
         var remarks = new ArrayList<String>();
         remarks.add("survivors, the one with the most data first: "
                 + String.join(
-                        "; ", wreck.survivors().stream().map(Survivor::line).toList()));
+                        "; ", cluster.survivors().stream().map(Survivor::line).toList()));
         remarks.add("what only the others had is lost; " + discarded());
         together().ifPresent(remarks::add);
         panic().ifPresent(remarks::add);
-        Outdone.by(ask, wreck).map(Outdone::remark).ifPresent(remarks::add);
-        wreck.unreached()
+        StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);
+        cluster.unreached()
                 .forEach(host -> remarks.add(
                         host.address() + " was said to be lost: it must never start with its old data again"));
         behindANetwork().ifPresent(remarks::add);
-        wreck.bare().forEach(address -> remarks.add("nothing on " + address + " owns etcd: it does not come back"));
-        Forecast.of(wreck.arithmetic(), steps)
+        cluster.bare().forEach(address -> remarks.add("nothing on " + address + " owns etcd: it does not come back"));
+        Forecast.of(cluster.arithmetic(), steps)
                 .warning()
                 .ifPresent(warning -> remarks.add(warning + ": add another one"));
         if (isOld()) {
@@ -262,21 +264,21 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
         }
         remarks.add("clients that keep a watch cache (kube-apiserver is one) must be restarted afterwards");
         remarks.addAll(VersionTraps.remarks(List.of(version()), steps));
-        remarks.addAll(wreck.remarks());
-        remarks.addAll(HostWarnings.of(wreck.seen()));
+        remarks.addAll(cluster.remarks());
+        remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks;
     }
 
     /// What `lost` does to members that are only out of sight.
     private Optional<String> behindANetwork() {
-        var lost = wreck.unreached();
+        var lost = cluster.unreached();
         var hosts = String.join(
                 ", ", lost.stream().map(host -> host.address().value()).toList());
         if (lost.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
-                2 * lost.size() > wreck.arithmetic().seats().size()
+                2 * lost.size() > cluster.arithmetic().seats().size()
                         ? "WARNING: if " + hosts
                                 + " run behind a broken network, they are the majority and still serve: this"
                                 + " ends them, with all that was written there since"
@@ -290,8 +292,8 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
 
     /// Hosts that have left may still be counted; then this plan would throw away what a start brings back.
     private Optional<String> together() {
-        var whole = wreck.survivors().stream().filter(one -> !one.crashes()).count();
-        return whole > 1 && wreck.voters().isEmpty() && !wreck.isOutvoted(wreck.survivors())
+        var whole = cluster.survivors().stream().filter(one -> !one.crashes()).count();
+        return whole > 1 && cluster.voters().isEmpty() && !cluster.isOutvoted(cluster.survivors())
                 ? Optional.of("WARNING: " + whole + " hosts have their data whole; if no more than " + (2 * whole - 1)
                         + " members voted, take the hosts that have left out of `endpoints` and ask again: then these"
                         + " are started together, and nothing is lost")
@@ -321,15 +323,15 @@ record LoneStart(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
 
     /// Not what is set aside is called later.
     private String copySuffix() {
-        return Stamp.suffix(wreck.seen()) + "-copy";
+        return Stamp.suffix(cluster.seen()) + "-copy";
     }
 
     private boolean isOld() {
-        return wreck.generation() == Generation.V2;
+        return cluster.generation() == Generation.V2;
     }
 
     private Version version() {
-        return isOld() ? wreck.ages().oldest() : chosen.place().version();
+        return isOld() ? cluster.ages().oldest() : chosen.place().version();
     }
 
     private Address at() {

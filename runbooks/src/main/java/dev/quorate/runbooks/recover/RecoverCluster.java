@@ -40,20 +40,20 @@ public final class RecoverCluster implements Runbook {
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
             case ClusterHealth.Clear health ->
-                Outdone.by(ask, new Wreck(seen))
-                        .map(_ -> planFor(ask, new Wreck(seen), refusals))
-                        .orElseGet(() -> healthy(ask, new Wreck(seen), health, refusals));
-            case ClusterHealth.NoQuorum _ -> planFor(ask, new Wreck(seen), refusals);
+                StaleMajority.by(ask, new LostCluster(seen))
+                        .map(_ -> planFor(ask, new LostCluster(seen), refusals))
+                        .orElseGet(() -> healthy(ask, new LostCluster(seen), health, refusals));
+            case ClusterHealth.NoQuorum _ -> planFor(ask, new LostCluster(seen), refusals);
         };
     }
 
-    private static Refusal healthy(Ask ask, Wreck wreck, ClusterHealth.Clear health, Refusals refusals) {
+    private static Refusal healthy(Ask ask, LostCluster cluster, ClusterHealth.Clear health, Refusals refusals) {
         var why = "It has not lost its quorum: " + health.quorum().words() + ".";
-        var named = wreck.named(ask.target("X"));
-        return wreck.survivors().stream()
+        var named = cluster.named(ask.target("X"));
+        return cluster.survivors().stream()
                 .filter(one -> named.contains(one.place().address()))
                 .filter(one -> one.extent().isEmpty()
-                        && wreck.seen().answeringAs(one.log().member()).isEmpty())
+                        && cluster.seen().answeringAs(one.log().member()).isEmpty())
                 .findFirst()
                 .map(one -> refusals.no(
                         why + " What " + one.place().address() + " holds could not be read.",
@@ -63,32 +63,32 @@ public final class RecoverCluster implements Runbook {
                         refusals.no(why, "For a failed member ask `replace member X`; `health` shows who is down."));
     }
 
-    private static Planned planFor(Ask ask, Wreck wreck, Refusals refusals) {
-        var lost = lost(ask, wreck);
-        return new WreckGuards(refusals, wreck)
+    private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
+        var lost = lost(ask, cluster);
+        return new RecoveryGuards(refusals, cluster)
                 .refusal(lost)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> from(ask, wreck, refusals));
+                .orElseGet(() -> from(ask, cluster, refusals));
     }
 
-    private static Set<Address> lost(Ask ask, Wreck wreck) {
+    private static Set<Address> lost(Ask ask, LostCluster cluster) {
         var lost = new TreeSet<Address>();
         for (Target target : ask.targets("Y,Z")) {
-            var named = wreck.named(target);
+            var named = cluster.named(target);
             lost.add(named.isEmpty() ? new Address(target.word()) : named.getFirst());
         }
         return lost;
     }
 
-    private static Planned from(Ask ask, Wreck wreck, Refusals refusals) {
-        var named = wreck.named(ask.target("X"));
+    private static Planned from(Ask ask, LostCluster cluster, Refusals refusals) {
+        var named = cluster.named(ask.target("X"));
         if (named.size() != 1) {
             return refusals.no(
                     "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
-                            + " of this cluster; there are " + wreck.hostList() + ".",
+                            + " of this cluster; there are " + cluster.hostList() + ".",
                     "Use an address.");
         }
-        var survivors = wreck.survivors();
+        var survivors = cluster.survivors();
         var chosen = survivors.stream()
                 .filter(one -> one.place().address().equals(named.getFirst()))
                 .findFirst();
@@ -104,12 +104,12 @@ public final class RecoverCluster implements Runbook {
                                                     .map(Survivor::line)
                                                     .toList()) + ".");
         }
-        if (Outdone.by(ask, wreck).isPresent()) {
-            return new LoneStart(ask, wreck, refusals, chosen.get()).plan();
+        if (StaleMajority.by(ask, cluster).isPresent()) {
+            return new LoneStart(ask, cluster, refusals, chosen.get()).plan();
         }
         var whole = survivors.stream().filter(one -> !one.crashes()).toList();
-        if (!wreck.isMajority(whole) || wreck.isOutvoted(survivors)) {
-            return alone(ask, wreck, refusals, chosen.get());
+        if (!cluster.isMajority(whole) || cluster.isOutvoted(survivors)) {
+            return alone(ask, cluster, refusals, chosen.get());
         }
         var unknown = survivors.stream().filter(one -> one.extent().isEmpty()).findFirst();
         if (unknown.isPresent() && whole.stream().allMatch(one -> one.equals(unknown.get()) || one.isEmpty())) {
@@ -120,14 +120,14 @@ public final class RecoverCluster implements Runbook {
         }
         var started =
                 whole.stream().filter(one -> !one.place().unit().stopped()).toList();
-        return wreck.isMajority(started)
-                ? startedInVain(started, wreck, refusals)
-                : new JointStart(ask, wreck).plan(whole);
+        return cluster.isMajority(started)
+                ? startedInVain(started, cluster, refusals)
+                : new JointStart(ask, cluster).plan(whole);
     }
 
     /// The others give up their data for that of the chosen one, so nobody may have more than it has.
-    private static Planned alone(Ask ask, Wreck wreck, Refusals refusals, Survivor chosen) {
-        var others = wreck.survivors().stream()
+    private static Planned alone(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
+        var others = cluster.survivors().stream()
                 .filter(one -> !one.place().address().equals(chosen.place().address()))
                 .filter(one -> one.extent().isPresent())
                 .toList();
@@ -143,7 +143,7 @@ public final class RecoverCluster implements Runbook {
                                 + ".",
                         "Ask `recover cluster from " + more.place().address() + "`. If its data turns out to be"
                                 + " unusable, rename its `member` directory, keep it, and ask again."))
-                .orElseGet(() -> new LoneStart(ask, wreck, refusals, chosen).plan());
+                .orElseGet(() -> new LoneStart(ask, cluster, refusals, chosen).plan());
     }
 
     private static Refusal notComparable(Refusals refusals, Survivor chosen, List<Survivor> others) {
@@ -160,9 +160,9 @@ public final class RecoverCluster implements Runbook {
     }
 
     /// Another start would change nothing, and forcing one of them would throw away what the others have.
-    private static Refusal startedInVain(List<Survivor> started, Wreck wreck, Refusals refusals) {
+    private static Refusal startedInVain(List<Survivor> started, LostCluster cluster, Refusals refusals) {
         return refusals.no(
-                started.size() + " of " + wreck.arithmetic().seats().size()
+                started.size() + " of " + cluster.arithmetic().seats().size()
                         + " members have their data and are started, on "
                         + started.stream()
                                 .map(one -> one.place().address().value())

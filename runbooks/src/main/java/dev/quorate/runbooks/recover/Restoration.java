@@ -34,12 +34,12 @@ import java.util.stream.Collectors;
 /// All hosts are stopped and their data set aside, each gets the snapshot and makes its part of a new cluster of
 /// it, and all start together. The token is fresh, so the new cluster has another id, which is known before: no old
 /// member that wakes up can talk to it.
-record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
+record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot snapshot) {
     /// More than any cluster writes between two snapshots: no watcher may take an old revision for a new one.
     private static final long BUMP = 1_000_000_000;
 
     Planned plan() {
-        var places = wreck.places();
+        var places = cluster.places();
         var genesis = Genesis.of(suffix(), founders(places));
         return refusal(places)
                 .<Planned>map(refusal -> refusal)
@@ -50,17 +50,17 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
     }
 
     private Optional<Refusal> refusal(List<EtcdHost> places) {
-        if (places.size() < wreck.memberHosts().size()) {
+        if (places.size() < cluster.memberHosts().size()) {
             return Optional.of(refusals.no(
                     "Not every host of it can be worked on: " + places.size() + " of "
-                            + wreck.memberHosts().size() + " can.",
+                            + cluster.memberHosts().size() + " can.",
                     "Make all reachable, with etcd's unit installed; hosts that are gone for good come out of the"
                             + " cluster's `endpoints` in my configuration first."));
         }
         var version = version(places);
         return places.stream()
                 .flatMap(place -> withoutTool(place)
-                        .or(() -> new HostGuards(refusals, wreck.seen(), place).roomFor(version, snapshot.bytes()))
+                        .or(() -> new HostGuards(refusals, cluster.seen(), place).roomFor(version, snapshot.bytes()))
                         .stream())
                 .findFirst();
     }
@@ -85,7 +85,8 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
         places.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, holds(place, genesis), Risk.DISASTER)));
         steps.addAll(starts(places, genesis));
         steps.add(VerifySteps.allHealthy(ask, places.size(), snapshot.revision() + bump(), 120));
-        places.forEach(place -> steps.add(HostSteps.verifyNextStart(place, wreck.peerUrl(place), genesis.clusterId())));
+        places.forEach(
+                place -> steps.add(HostSteps.verifyNextStart(place, cluster.peerUrl(place), genesis.clusterId())));
         if (places.size() > 1) {
             steps.add(VerifySteps.sameData(ask, places.size()));
         }
@@ -94,9 +95,9 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
                 ask,
                 genesis.clusterId(),
                 version(places).toString(),
-                wreck.seen().at(),
-                Fingerprint.of(wreck.seen()),
-                wreck.arithmetic(),
+                cluster.seen().at(),
+                Fingerprint.of(cluster.seen()),
+                cluster.arithmetic(),
                 places.stream().map(EtcdHost::focus).toList(),
                 remarks(places, genesis),
                 steps);
@@ -131,12 +132,12 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
                         name(place),
                         initialCluster(),
                         suffix(),
-                        wreck.peerUrl(place),
+                        cluster.peerUrl(place),
                         bump()),
                 new HostCheck.HoldsLog(at, place.data(), log),
                 new Undo.By(
                         "set it aside",
-                        List.of(new Action.SetAside(at, place.data(), "restored-" + Stamp.of(wreck.seen()))),
+                        List.of(new Action.SetAside(at, place.data(), "restored-" + Stamp.of(cluster.seen()))),
                         new HostCheck.NoData(at, place.data())),
                 1800);
     }
@@ -166,14 +167,14 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
                 Risk.DISASTER,
                 at.value(),
                 holds(place, genesis),
-                new Action.Start(at, unit, wreck.peerUrl(place)),
+                new Action.Start(at, unit, cluster.peerUrl(place)),
                 new HostCheck.Runs(at, unit),
                 new Undo.By("stop and mask it", List.of(new Action.Fence(at, unit)), new HostCheck.Fenced(at, unit)),
                 60);
     }
 
     private List<String> remarks(List<EtcdHost> places, Genesis genesis) {
-        var age = Duration.between(snapshot.at(), wreck.seen().at());
+        var age = Duration.between(snapshot.at(), cluster.seen().at());
         var remarks = new ArrayList<String>();
         remarks.add("the snapshot is " + age.toMinutes() + " min old, revision " + snapshot.revision() + ", "
                 + snapshot.bytes() + " bytes: what was written since is lost, and all v2 data");
@@ -182,11 +183,11 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
                 bump() > 0
                         ? "revisions jump ahead by " + bump() + ", so that no watcher takes an old one for a new one"
                         : withoutBump(places));
-        wreck.survivors()
+        cluster.survivors()
                 .forEach(one -> remarks.add("WARNING: " + one.line() + " still has data; `recover cluster from "
                         + one.place().address() + "` may lose less"));
-        remarks.addAll(wreck.remarks());
-        remarks.addAll(HostWarnings.of(wreck.seen()));
+        remarks.addAll(cluster.remarks());
+        remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks;
     }
 
@@ -220,13 +221,13 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
 
     private List<Genesis.Founder> founders(List<EtcdHost> places) {
         return places.stream()
-                .map(place -> new Genesis.Founder(name(place), List.of(wreck.peerUrl(place))))
+                .map(place -> new Genesis.Founder(name(place), List.of(cluster.peerUrl(place))))
                 .toList();
     }
 
     private String initialCluster() {
-        return wreck.places().stream()
-                .map(place -> name(place) + "=" + wreck.peerUrl(place))
+        return cluster.places().stream()
+                .map(place -> name(place) + "=" + cluster.peerUrl(place))
                 .collect(Collectors.joining(","));
     }
 
@@ -242,7 +243,7 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
     /// All or none: the members' parts of the new cluster must be equal. What counts is the tool, which may be older or
     /// newer than etcd.
     private long bump() {
-        var places = wreck.places();
+        var places = cluster.places();
         return places.stream()
                         .map(place -> place.host().facts().restorerVersion().orElseGet(() -> version(places)))
                         .allMatch(Version::bumpsRevisions)
@@ -252,7 +253,7 @@ record Restoration(Ask ask, Wreck wreck, Refusals refusals, Snapshot snapshot) {
 
     /// Ends the names of what is set aside and sent, and is the token of the new cluster: no two plans have the same.
     private String suffix() {
-        return Stamp.suffix(wreck.seen());
+        return Stamp.suffix(cluster.seen());
     }
 
     private String snapshotName() {

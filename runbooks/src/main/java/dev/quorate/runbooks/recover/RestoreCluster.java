@@ -44,38 +44,40 @@ public final class RestoreCluster implements Runbook {
                         "It has not lost its quorum: " + health.quorum().words() + "; a restore would throw away what"
                                 + " was written since the snapshot.",
                         "For a failed member ask `replace member X`; `health` shows who is down.");
-            case ClusterHealth.NoQuorum _ -> planFor(ask, new Wreck(seen), refusals);
+            case ClusterHealth.NoQuorum _ -> planFor(ask, new LostCluster(seen), refusals);
         };
     }
 
-    private static Planned planFor(Ask ask, Wreck wreck, Refusals refusals) {
-        return wreck.generation() == Generation.V2 ? ofOldAge(wreck, refusals) : fromSnapshot(ask, wreck, refusals);
+    private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
+        return cluster.generation() == Generation.V2
+                ? ofOldAge(cluster, refusals)
+                : fromSnapshot(ask, cluster, refusals);
     }
 
     /// A backup of etcd 2 is a data directory, and a member starts from it as a survivor does.
-    private static Refusal ofOldAge(Wreck wreck, Refusals refusals) {
+    private static Refusal ofOldAge(LostCluster cluster, Refusals refusals) {
         return refusals.no(
-                "It is a cluster of etcd " + wreck.ages().oldest()
+                "It is a cluster of etcd " + cluster.ages().oldest()
                         + ", which has no snapshots: what it has are data directories that `etcdctl backup` wrote.",
                 "Stop etcd on one host, put the `member` directory of a backup (`backup.quorate-...` in the data"
                         + " directory of the host that made it) in the place of its own, with the same owner, and ask"
                         + " `recover cluster from` that host.");
     }
 
-    private static Planned fromSnapshot(Ask ask, Wreck wreck, Refusals refusals) {
-        var snapshot = snapshot(wreck.seen(), ask.word("SNAPSHOT"));
+    private static Planned fromSnapshot(Ask ask, LostCluster cluster, Refusals refusals) {
+        var snapshot = snapshot(cluster.seen(), ask.word("SNAPSHOT"));
         if (snapshot.isEmpty()) {
-            return unknown(wreck.seen(), ask.word("SNAPSHOT"), refusals);
+            return unknown(cluster.seen(), ask.word("SNAPSHOT"), refusals);
         }
-        return new WreckGuards(refusals, wreck)
-                .refusal(unreached(wreck))
+        return new RecoveryGuards(refusals, cluster)
+                .refusal(unreached(cluster))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> new Restoration(ask, wreck, refusals, snapshot.get()).plan());
+                .orElseGet(() -> new Restoration(ask, cluster, refusals, snapshot.get()).plan());
     }
 
     /// What cannot be reached has no part in it, and the plan says so itself.
-    private static Set<Address> unreached(Wreck wreck) {
-        return wreck.unreached().stream().map(HostView.Unreached::address).collect(Collectors.toSet());
+    private static Set<Address> unreached(LostCluster cluster) {
+        return cluster.unreached().stream().map(HostView.Unreached::address).collect(Collectors.toSet());
     }
 
     private static Optional<Snapshot> snapshot(ClusterState seen, String word) {

@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// What speaks against any work on a cluster without quorum: somebody of it may be alive where we cannot see.
-record WreckGuards(Refusals refusals, Wreck wreck) {
+record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     /// `lost`: hosts that somebody has stated to be off.
     Optional<Refusal> refusal(Set<Address> lost) {
         return foreign()
                 .or(() -> unseen(lost))
                 .or(() -> notLost(lost))
                 .or(this::answersFromNowhere)
-                .or(() -> refusals.generations(wreck.ages()))
+                .or(() -> refusals.generations(cluster.ages()))
                 .or(this::unknownAge)
                 .or(this::units)
                 .or(this::severalClusters)
@@ -28,7 +28,7 @@ record WreckGuards(Refusals refusals, Wreck wreck) {
     /// An old peer that wakes up talks to the new cluster, for the id stays; two of them are the old
     /// majority.
     private Optional<Refusal> unseen(Set<Address> lost) {
-        return wreck.unreached().stream()
+        return cluster.unreached().stream()
                 .filter(host -> !lost.contains(host.address()))
                 .findFirst()
                 .map(host -> refusals.no(
@@ -39,14 +39,14 @@ record WreckGuards(Refusals refusals, Wreck wreck) {
                                 + " `lost "
                                 + String.join(
                                         ",",
-                                        wreck.unreached().stream()
+                                        cluster.unreached().stream()
                                                 .map(one -> one.address().value())
                                                 .toList())
                                 + "`."));
     }
 
     private String whatLostMeans() {
-        var gone = wreck.unreached().size();
+        var gone = cluster.unreached().size();
         return gone == 1
                 ? "If it runs behind a broken network, `lost` throws it out, with what only it has."
                 : "Hosts that vanish together look like a broken network. If these " + gone
@@ -56,22 +56,22 @@ record WreckGuards(Refusals refusals, Wreck wreck) {
 
     private Optional<Refusal> notLost(Set<Address> lost) {
         return lost.stream()
-                .filter(address -> wreck.unreached().stream()
+                .filter(address -> cluster.unreached().stream()
                         .noneMatch(host -> host.address().equals(address)))
                 .findFirst()
-                .map(address -> wreck.memberHosts().contains(address)
+                .map(address -> cluster.memberHosts().contains(address)
                         ? refusals.no(
                                 address + " was said to be lost, and its host answers me over SSH.",
                                 "Leave it out of `lost`; I stop and mask what runs there.")
                         : refusals.no(
                                 address + " was said to be lost, and it is no host of this cluster; there are "
-                                        + wreck.hostList() + ".",
+                                        + cluster.hostList() + ".",
                                 "Leave it out of `lost`, or correct it."));
     }
 
     private Optional<Refusal> foreign() {
-        return wreck.memberHosts().stream()
-                .flatMap(address -> wreck.seen().host(address).stream())
+        return cluster.memberHosts().stream()
+                .flatMap(address -> cluster.seen().host(address).stream())
                 .flatMap(host -> host
                         .seen()
                         .filter(facts -> facts.owner() instanceof HostView.Foreign)
@@ -81,15 +81,15 @@ record WreckGuards(Refusals refusals, Wreck wreck) {
     }
 
     private Optional<Refusal> units() {
-        return wreck.places().stream()
+        return cluster.places().stream()
                 .flatMap(place -> {
-                    var guards = new HostGuards(refusals, wreck.seen(), place);
-                    return new MildCures(refusals, wreck.seen())
+                    var guards = new HostGuards(refusals, cluster.seen(), place);
+                    return new MildCures(refusals, cluster.seen())
                                     .onHost(place)
                                     .or(guards::unit)
                                     .or(guards::directory)
-                                    .or(() -> guards.serves(wreck.seen().endpoints()))
-                                    .or(() -> guards.runs(wreck.peerUrl(place)))
+                                    .or(() -> guards.serves(cluster.seen().endpoints()))
+                                    .or(() -> guards.runs(cluster.peerUrl(place)))
                                     .stream();
                 })
                 .findFirst();
@@ -98,8 +98,8 @@ record WreckGuards(Refusals refusals, Wreck wreck) {
     /// A member that answers without a quorum is alive and will be stopped; where its host cannot be worked
     /// on, nobody can stop it, whatever was said of it.
     private Optional<Refusal> answersFromNowhere() {
-        return wreck.seen().answered().stream()
-                .filter(view -> wreck.unreached().stream()
+        return cluster.seen().answered().stream()
+                .filter(view -> cluster.unreached().stream()
                         .anyMatch(host -> host.address().equals(view.endpoint().address())))
                 .findFirst()
                 .map(view -> refusals.no(
@@ -111,8 +111,8 @@ record WreckGuards(Refusals refusals, Wreck wreck) {
     /// The unit of etcd 2 whose program does not say which it is: the forms of the one would fail where those of
     /// the other are due, and that after the point of no return.
     private Optional<Refusal> unknownAge() {
-        return wreck.ages().seen().isEmpty()
-                ? wreck.survivors().stream()
+        return cluster.ages().seen().isEmpty()
+                ? cluster.survivors().stream()
                         .map(Survivor::place)
                         .filter(place -> place.unit().name().equals("etcd2.service"))
                         .findFirst()
@@ -126,11 +126,11 @@ record WreckGuards(Refusals refusals, Wreck wreck) {
     }
 
     private Optional<Refusal> severalClusters() {
-        var clusters = wreck.clusters();
+        var clusters = cluster.clusters();
         return clusters.size() > 1
                 ? Optional.of(refusals.no(
                         "The hosts hold logs of different clusters: "
-                                + wreck.survivors().stream()
+                                + cluster.survivors().stream()
                                         .map(one -> one.place().address() + " of "
                                                 + one.log().cluster())
                                         .collect(Collectors.joining(", "))
@@ -141,7 +141,7 @@ record WreckGuards(Refusals refusals, Wreck wreck) {
 
     /// Two copies of one member would be two voters with one id.
     private Optional<Refusal> twins() {
-        var survivors = wreck.survivors();
+        var survivors = cluster.survivors();
         return survivors.stream()
                 .filter(one -> survivors.stream()
                                 .filter(other -> other.log().equals(one.log()))

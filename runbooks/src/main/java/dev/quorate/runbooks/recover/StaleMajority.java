@@ -10,20 +10,20 @@ import java.util.Optional;
 /// data looks like the broken one then.
 ///
 /// - `chosen`: the member that has it
-record Outdone(Survivor chosen, Copies copies) {
+record StaleMajority(Survivor chosen, Copies copies) {
     /// Empty where the cluster has what the named member has, or where nobody knows.
-    static Optional<Outdone> by(Ask ask, Wreck wreck) {
-        if (!(wreck.seen().health() instanceof ClusterHealth.Clear health)) {
+    static Optional<StaleMajority> by(Ask ask, LostCluster cluster) {
+        if (!(cluster.seen().health() instanceof ClusterHealth.Clear health)) {
             return Optional.empty();
         }
-        var named = wreck.named(ask.target("X"));
-        var copies = new Copies(wreck.seen(), health);
-        return wreck.survivors().stream()
+        var named = cluster.named(ask.target("X"));
+        var copies = new Copies(cluster.seen(), health);
+        return cluster.survivors().stream()
                 .filter(one -> named.size() == 1 && one.place().address().equals(named.getFirst()))
-                .filter(one -> wreck.seen().answeringAs(one.log().member()).isEmpty())
+                .filter(one -> cluster.seen().answeringAs(one.log().member()).isEmpty())
                 .filter(one -> Copies.isUnique(copies.standing(one.place().address())))
                 .findFirst()
-                .map(one -> new Outdone(one, copies));
+                .map(one -> new StaleMajority(one, copies));
     }
 
     /// What the approvers must weigh: whoever wrote into the healthy majority since loses that.

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /// What is left of a cluster without quorum. Its members are taken to be on the hosts of the configured
 /// endpoints and on those that hold a log of it: a list of members has only who has been up since before.
-record Wreck(ClusterState seen) {
+record LostCluster(ClusterState seen) {
     private static final int PEER_PORT = 2380;
 
     /// Where nobody but the host itself would find it, and what a restored v2 backup tells the others.
