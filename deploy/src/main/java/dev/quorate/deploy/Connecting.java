@@ -20,7 +20,7 @@ record Connecting(List<ChatService> services, Ties ties) {
     }
 
     List<Connection> standingBy() {
-        return by(service -> service.standIn(ties));
+        return by(service -> service.standbyListener(ties));
     }
 
     private List<Connection> by(Way way) {

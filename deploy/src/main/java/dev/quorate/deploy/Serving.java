@@ -20,13 +20,14 @@ final class Serving {
 
     private final Configuration configuration;
     private final Streams streams;
-    private final Turns turns;
+    private final LeadershipLoop leadership;
     private final AtomicInteger exit = new AtomicInteger(Exit.GOOD);
 
     Serving(Configuration configuration, Clock clock, Streams streams) {
         this.configuration = configuration;
         this.streams = streams;
-        this.turns = new Turns(configuration, Wiring.of(configuration, clock), clock, () -> LOG.info("{}", ready()));
+        this.leadership = new LeadershipLoop(
+                configuration, Wiring.of(configuration, clock), clock, () -> LOG.info("{}", ready()));
     }
 
     /// Returns only when the bot could not start, or its disk failed; any other that runs ends with the process.
@@ -34,7 +35,7 @@ final class Serving {
         JavaLogging.redirect();
         try {
             serveUnlessStopped();
-            if (turns.isOver()) {
+            if (leadership.isOver()) {
                 new CountDownLatch(1).await();
             }
             exit.set(Exit.BAD);
@@ -50,9 +51,9 @@ final class Serving {
         var hook = new Thread(this::stop, "stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            turns.begin();
+            leadership.begin();
         } catch (CannotListen | InterruptedException | RuntimeException | Error e) {
-            if (!turns.isOver()) {
+            if (!leadership.isOver()) {
                 Runtime.getRuntime().removeShutdownHook(hook);
                 throw e;
             }
@@ -80,10 +81,10 @@ final class Serving {
     }
 
     private void endInTime() {
-        LOG.info("stopping: the step that runs is finished or parked, within {} s", Turns.PARKING.toSeconds());
+        LOG.info("stopping: the step that runs is finished or parked, within {} s", LeadershipLoop.PARKING.toSeconds());
         var done = new CountDownLatch(1);
         Thread.ofPlatform().daemon().name("park").start(() -> {
-            turns.end();
+            leadership.end();
             done.countDown();
         });
         try {

@@ -29,7 +29,7 @@ final class ForgedVoteTest {
         cluster.wipe(2);
         try (var database = PostgresServer.in(folder);
                 var bot = new ServedBot(folder.resolve("ada"), database, SIGNED, cluster, cluster)) {
-            Waiting.until("a leader", SOON, () -> bot.turns() == 1);
+            Waiting.until("a leader", SOON, () -> bot.leadership() == 1);
             try (var record = database.reading()) {
                 bot.says("alice", "replace member 10.0.1.2 because its disk died");
                 Waiting.until("a plan", SOON, () -> !record.runs().isEmpty());

@@ -67,7 +67,7 @@ final class LeaderProcess implements AutoCloseable {
         var ports = new Access.Ports(etcd, cluster, List.of());
         var choices = new Choices("10s", "\"console:ops\"", "");
         var bot = new ServedBot(ServedBot.folder(Path.of(arguments[0])), arguments[1], choices, _ -> ports);
-        Waiting.until("a bot that leads", SOON, () -> bot.turns() == 1);
+        Waiting.until("a bot that leads", SOON, () -> bot.leadership() == 1);
         orders.println(LEADS);
         new CountDownLatch(1).await();
     }

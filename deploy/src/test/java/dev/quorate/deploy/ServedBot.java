@@ -28,8 +28,8 @@ import java.util.function.BooleanSupplier;
 /// its fences.
 final class ServedBot implements AutoCloseable {
     private final ConfigurationFolder folder;
-    private final AtomicInteger turns = new AtomicInteger();
-    private final Turns served;
+    private final AtomicInteger leadership = new AtomicInteger();
+    private final LeadershipLoop served;
     private final Thread serving;
 
     /// - `lease`: as the configuration has it
@@ -66,7 +66,7 @@ final class ServedBot implements AutoCloseable {
             %s\
             """.formatted(store, choices.lease(), choices.rooms(), choices.chats()));
         var configuration = ((Loaded.Read<Configuration>) ConfigurationFile.read(folder.file())).value();
-        served = new Turns(configuration, access, new SystemClock(), turns::incrementAndGet);
+        served = new LeadershipLoop(configuration, access, new SystemClock(), leadership::incrementAndGet);
         serving = Thread.ofPlatform().name("served bot").start(this::serve);
     }
 
@@ -89,8 +89,8 @@ final class ServedBot implements AutoCloseable {
     }
 
     /// How often it has begun to lead.
-    int turns() {
-        return turns.get();
+    int leadership() {
+        return leadership.get();
     }
 
     /// As a signal does, from another thread.

@@ -11,10 +11,10 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.ServedBot.Choices;
 import dev.quorate.deploy.ServedBot.Said;
 import dev.quorate.deploy.postgres.PostgresServer;
+import dev.quorate.journal.LeaseTiming;
+import dev.quorate.journal.MonotonicClock;
 import dev.quorate.journal.PostgresqlJournal;
 import dev.quorate.journal.Standby;
-import dev.quorate.journal.Tenure;
-import dev.quorate.journal.Ticks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,8 +32,8 @@ final class StandbyConsolesTest {
     private static final Pattern PLAN = Pattern.compile("\"plan\":\"([0-9a-f]+)\"");
     private static final String ASK = "replace member 10.0.1.2 because its disk died";
     private static final Duration SOON = Duration.ofSeconds(90);
-    private static final Tenure SHORT = Tenure.of(Duration.ofSeconds(10));
-    private static final Tenure ENDLESS = Tenure.of(Duration.ofHours(1));
+    private static final LeaseTiming SHORT = LeaseTiming.of(Duration.ofSeconds(10));
+    private static final LeaseTiming ENDLESS = LeaseTiming.of(Duration.ofHours(1));
 
     @TempDir
     Path folder;
@@ -73,7 +73,7 @@ final class StandbyConsolesTest {
                 .filteredOn(act -> act.startsWith("RemoveMember["))
                 .hasSize(1);
         assertThat(record.inbox().kept()).isEmpty();
-        assertThat(bea.turns() + cid.turns()).isZero();
+        assertThat(bea.leadership() + cid.leadership()).isZero();
     }
 
     @Test
@@ -118,7 +118,7 @@ final class StandbyConsolesTest {
                 () -> watch.lead().isEmpty() && watch.leader().isEmpty());
         assertThat(ends(bea.says("alice", ASK), 1)).contains("it sees no bot that leads", "kept nothing of it");
         assertThat(ends(early, 3)).contains("restarted before it answered; ask again");
-        Waiting.until("a new leader", SOON, () -> bea.turns() == 1);
+        Waiting.until("a new leader", SOON, () -> bea.leadership() == 1);
         assertThat(record.inbox().kept()).isEmpty();
         assertThat(record.runs()).isEmpty();
         assertThat(ends(bea.says("bob", "whoami"), 0)).contains("bob");
@@ -139,7 +139,7 @@ final class StandbyConsolesTest {
         ada.kill();
         assertThat(ends(bob, 0)).containsOnlyOnce("I was away.").contains("done");
         assertThat(ends(alice, 0)).containsOnlyOnce("I was away.").contains("\"state\":\"done\"");
-        assertThat(bea.turns() + cid.turns()).isEqualTo(1);
+        assertThat(bea.leadership() + cid.leadership()).isEqualTo(1);
         assertThat(votes()).containsExactly("bob");
         assertThat(Progress.of(record.entries(record.runs().getFirst())).state())
                 .isEqualTo(RunState.DONE);
@@ -162,7 +162,7 @@ final class StandbyConsolesTest {
     private ServedBot led() {
         var choices = new Choices("5m", "\"console:ops\"", "");
         var bot = open(new ServedBot(folder.resolve("ada"), database, choices, cluster, cluster));
-        Waiting.until("a bot that leads", SOON, () -> bot.turns() == 1);
+        Waiting.until("a bot that leads", SOON, () -> bot.leadership() == 1);
         return bot;
     }
 
@@ -201,7 +201,7 @@ final class StandbyConsolesTest {
     }
 
     /// This machine's counter, which is enough where nobody turns a clock.
-    private record Wall(long start) implements Ticks {
+    private record Wall(long start) implements MonotonicClock {
         Wall() {
             this(System.nanoTime());
         }

@@ -51,7 +51,7 @@ final class StoreOutageTest {
         cluster.wipe(2);
         database = PostgresServer.in(folder);
         bot = new ServedBot(folder.resolve("bot"), database, CHOICES, etcd, cluster);
-        Waiting.until("a bot that leads", END, () -> bot.turns() == 1);
+        Waiting.until("a bot that leads", END, () -> bot.leadership() == 1);
     }
 
     @AfterEach
@@ -71,7 +71,7 @@ final class StoreOutageTest {
         database.comeBack();
         endsWell(bob);
         assertThat(bob.text()).contains("I was away.");
-        assertThat(bot.turns()).isEqualTo(2);
+        assertThat(bot.leadership()).isEqualTo(2);
     }
 
     @Test

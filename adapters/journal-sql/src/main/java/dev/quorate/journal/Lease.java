@@ -11,18 +11,18 @@ import java.util.Optional;
 public final class Lease {
     private final LeaseTable table;
     private final LeaseTable.Holder holder;
-    private final Tenure tenure;
-    private final Ticks ticks;
+    private final LeaseTiming leaseTiming;
+    private final MonotonicClock ticks;
     private Duration until;
     private Optional<String> lost = Optional.empty();
 
     /// - `taken`: when it began to be taken, by these ticks
-    Lease(LeaseTable table, LeaseTable.Holder holder, Tenure tenure, Ticks ticks, Duration taken) {
+    Lease(LeaseTable table, LeaseTable.Holder holder, LeaseTiming leaseTiming, MonotonicClock ticks, Duration taken) {
         this.table = table;
         this.holder = holder;
-        this.tenure = tenure;
+        this.leaseTiming = leaseTiming;
         this.ticks = ticks;
-        this.until = taken.plus(tenure.lease());
+        this.until = taken.plus(leaseTiming.lease());
     }
 
     /// The fence: each owner's is higher than all before that the store knows of.
@@ -37,7 +37,8 @@ public final class Lease {
     /// Whether this bot may act now.
     public synchronized boolean isHeld() {
         if (lost.isEmpty() && ticks.atMost().compareTo(until) >= 0) {
-            lose("the lease ran out: no beat went through for " + tenure.lease().toSeconds() + " s");
+            lose("the lease ran out: no beat went through for "
+                    + leaseTiming.lease().toSeconds() + " s");
         }
         return lost.isEmpty();
     }
@@ -54,7 +55,7 @@ public final class Lease {
         }
         var began = ticks.atMost();
         if (table.beat(holder)) {
-            extend(began.plus(tenure.lease()));
+            extend(began.plus(leaseTiming.lease()));
         } else {
             lose("another bot leads");
         }

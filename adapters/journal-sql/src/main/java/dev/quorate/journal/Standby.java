@@ -17,8 +17,8 @@ public final class Standby implements AutoCloseable {
     private final Optional<SharedKey> key;
     private final Signatures signatures;
     private final String owner;
-    private final Tenure tenure;
-    private final Ticks ticks;
+    private final LeaseTiming leaseTiming;
+    private final MonotonicClock ticks;
     private volatile Optional<Beat> seen = Optional.empty();
 
     /// - `since`: when it was first seen so, by these ticks
@@ -30,8 +30,8 @@ public final class Standby implements AutoCloseable {
             Schema schema,
             Optional<SharedKey> key,
             String owner,
-            Tenure tenure,
-            Ticks ticks) {
+            LeaseTiming leaseTiming,
+            MonotonicClock ticks) {
         this.address = address;
         this.pool = pool;
         this.schema = schema;
@@ -39,13 +39,14 @@ public final class Standby implements AutoCloseable {
         this.key = key;
         this.signatures = Signatures.by(key.map(SharedKey::secret));
         this.owner = owner;
-        this.tenure = tenure;
+        this.leaseTiming = leaseTiming;
         this.ticks = ticks;
     }
 
     /// Without a key: whoever can write the database is believed.
-    public static Standby at(PostgresqlAddress address, String password, String owner, Tenure tenure, Ticks ticks) {
-        return at(address, password, Optional.empty(), owner, tenure, ticks);
+    public static Standby at(
+            PostgresqlAddress address, String password, String owner, LeaseTiming leaseTiming, MonotonicClock ticks) {
+        return at(address, password, Optional.empty(), owner, leaseTiming, ticks);
     }
 
     /// Makes the tables in an empty database. Refuses one that is not a journal, that a newer Quorate wrote, that is
@@ -57,15 +58,15 @@ public final class Standby implements AutoCloseable {
             String password,
             Optional<SharedKey> key,
             String owner,
-            Tenure tenure,
-            Ticks ticks) {
+            LeaseTiming leaseTiming,
+            MonotonicClock ticks) {
         return PostgresqlFault.told(address, () -> {
             var pool = PostgresqlServer.pool(address, password, false);
             var schema = Schema.ofPostgresql(address.toString(), pool);
             try {
                 PostgresqlServer.refuseForgetful(address, pool);
                 schema.open();
-                var standby = new Standby(address, pool, schema, key, owner, tenure, ticks);
+                var standby = new Standby(address, pool, schema, key, owner, leaseTiming, ticks);
                 standby.refuseOtherKey();
                 return standby;
             } catch (SQLException | RuntimeException e) {
@@ -98,8 +99,8 @@ public final class Standby implements AutoCloseable {
 
     private boolean isOver(LeaseTable.Row row) {
         var beat = watched(row);
-        var trusted = row.trusted().compareTo(tenure.lease()) > 0 ? row.trusted() : tenure.lease();
-        return row.isFree() || age(beat).compareTo(trusted.plus(tenure.longestCall())) > 0;
+        var trusted = row.trusted().compareTo(leaseTiming.lease()) > 0 ? row.trusted() : leaseTiming.lease();
+        return row.isFree() || age(beat).compareTo(trusted.plus(leaseTiming.longestCall())) > 0;
     }
 
     /// Time is counted from the end of the look, so that the beat is older than this bot takes it to be.
@@ -119,10 +120,10 @@ public final class Standby implements AutoCloseable {
             schema.open();
             refuseOtherKey();
             var began = ticks.atMost();
-            if (!leases.take(row, owner, tenure.lease())) {
+            if (!leases.take(row, owner, leaseTiming.lease())) {
                 return Optional.empty();
             }
-            var lease = new Lease(leases, new LeaseTable.Holder(owner, row.epoch() + 1), tenure, ticks, began);
+            var lease = new Lease(leases, new LeaseTable.Holder(owner, row.epoch() + 1), leaseTiming, ticks, began);
             return Optional.of(opened(lease));
         } catch (SQLException e) {
             throw PostgresqlFault.of(address, e);

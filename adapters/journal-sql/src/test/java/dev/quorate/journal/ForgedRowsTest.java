@@ -62,8 +62,8 @@ final class ForgedRowsTest {
     }
 
     private Standby standby(String name, Optional<SharedKey> key) {
-        var tenure = Tenure.of(Duration.ofSeconds(15));
-        return Standby.at(address, Postgres.PASSWORD, key, name, tenure, new SettableTicks());
+        var leaseTiming = LeaseTiming.of(Duration.ofSeconds(15));
+        return Standby.at(address, Postgres.PASSWORD, key, name, leaseTiming, new SettableTicks());
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Postgres.Shared.class)
 final class LeaseTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
-    private static final Tenure TENURE = Tenure.of(Duration.ofSeconds(15));
+    private static final LeaseTiming TENURE = LeaseTiming.of(Duration.ofSeconds(15));
     private static final Duration TAKEOVER = TENURE.lease().plus(TENURE.longestCall());
 
     private final SettableTicks adasTime = new SettableTicks();
@@ -214,7 +214,7 @@ final class LeaseTest {
     @Test
     void the_longer_of_two_leases_is_waited_for() {
         try (var patient =
-                Standby.at(address, Postgres.PASSWORD, "patient", Tenure.of(Duration.ofMinutes(1)), adasTime)) {
+                Standby.at(address, Postgres.PASSWORD, "patient", LeaseTiming.of(Duration.ofMinutes(1)), adasTime)) {
             assertThat(patient.lead()).isPresent();
             assertThat(bob.lead()).isEmpty();
             bobsTime.advance(TAKEOVER.plusSeconds(30));

@@ -19,7 +19,8 @@ final class LoneBot implements AutoCloseable {
             journal.giveBack();
         }
         close();
-        var standby = Standby.at(address, Postgres.PASSWORD, "lone bot", Tenure.of(Tenure.LEASE), new SettableTicks());
+        var standby = Standby.at(
+                address, Postgres.PASSWORD, "lone bot", LeaseTiming.of(LeaseTiming.LEASE), new SettableTicks());
         opened.push(standby);
         journal = standby.lead().orElseThrow();
         return journal;

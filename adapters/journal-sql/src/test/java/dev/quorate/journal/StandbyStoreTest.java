@@ -39,9 +39,9 @@ final class StandbyStoreTest {
     @BeforeEach
     void begin(Postgres postgres) {
         var address = postgres.database();
-        var tenure = Tenure.of(Duration.ofSeconds(15));
-        ada = Standby.at(address, Postgres.PASSWORD, "ada", tenure, new SettableTicks());
-        bob = Standby.at(address, Postgres.PASSWORD, "bob", tenure, new SettableTicks());
+        var leaseTiming = LeaseTiming.of(Duration.ofSeconds(15));
+        ada = Standby.at(address, Postgres.PASSWORD, "ada", leaseTiming, new SettableTicks());
+        bob = Standby.at(address, Postgres.PASSWORD, "bob", leaseTiming, new SettableTicks());
         leading = ada.lead().orElseThrow();
         leading.append(RUN, 0, Instant.EPOCH, new EventSamples(1).proposed());
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// A bot of a schedule: stands by; leads; looks, intends, acts, writes down, one of these at a time. It may sleep
 /// between any two, and not between asking its own clock and sending the call.
 final class Walker implements AutoCloseable {
-    private static final Tenure TENURE = Tenure.of(Tenure.LEASE);
+    private static final LeaseTiming TENURE = LeaseTiming.of(LeaseTiming.LEASE);
 
     private final Standby standby;
     private final RunEvent proposed = new EventSamples(1).proposed();
@@ -22,7 +22,7 @@ final class Walker implements AutoCloseable {
     private Optional<Integer> called = Optional.empty();
     private Duration wakes = Duration.ZERO;
 
-    Walker(PostgresqlAddress address, String name, Ticks ticks) {
+    Walker(PostgresqlAddress address, String name, MonotonicClock ticks) {
         standby = Standby.at(address, Postgres.PASSWORD, name, TENURE, ticks);
     }
 

@@ -30,7 +30,7 @@ public interface ChatService {
     Connection connect(Ties ties, Engine engine) throws IOException;
 
     /// For a bot that stands by: it hears, and sends nothing. Empty where only one bot can be connected.
-    default Optional<Connection> standIn(Ties ties) throws IOException {
+    default Optional<Connection> standbyListener(Ties ties) throws IOException {
         return Optional.empty();
     }
 

@@ -104,7 +104,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
 
     /// Over HTTP Slack may call any bot. A socket is the leader's.
     @Override
-    public Optional<Connection> standIn(Ties ties) throws IOException {
+    public Optional<Connection> standbyListener(Ties ties) throws IOException {
         if (mode instanceof Socket) {
             return Optional.empty();
         }

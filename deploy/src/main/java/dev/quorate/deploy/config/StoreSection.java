@@ -3,7 +3,7 @@ package dev.quorate.deploy.config;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.Spot;
-import dev.quorate.journal.Tenure;
+import dev.quorate.journal.LeaseTiming;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ final class StoreSection {
                     SecretFile.at(top.need("store-password-file", "store-password"), "store-password"),
                     top.find("store-key-file").map(StoreSection::key),
                     top.find("store-folder").map(at -> at.path(FOLDER)).orElse(Path.of(FOLDER)),
-                    top.find("store-lease").map(StoreSection::lease).orElse(Tenure.LEASE));
+                    top.find("store-lease").map(StoreSection::lease).orElse(LeaseTiming.LEASE));
         }
         throw spot.wrong("unknown kind of store; write " + EXAMPLE);
     }

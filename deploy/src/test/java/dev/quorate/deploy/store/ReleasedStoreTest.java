@@ -60,8 +60,8 @@ final class ReleasedStoreTest {
             try (var reading = OpenStore.forReading(store)) {
                 isReadBeforeABotOfTodayStarts(reading);
             }
-            try (var shifts = new Shifts(store, new WithoutPauses());
-                    var journal = shifts.lead().orElseThrow().journal()) {
+            try (var election = new LeaderElection(store, new WithoutPauses());
+                    var journal = election.lead().orElseThrow().journal()) {
                 isWholeAndGoesOn(journal);
             }
         }

@@ -6,13 +6,13 @@ import java.time.Duration;
 ///
 /// - `lease`: after the last beat that went through, the leader neither writes nor acts
 /// - `longestCall`: a call that was begun in time has ended after this; etcd gives up after 7 s
-public record Tenure(Duration lease, Duration longestCall) {
+public record LeaseTiming(Duration lease, Duration longestCall) {
     /// Acting waits for a membership call for 8 s.
     public static final Duration LONGEST_CALL = Duration.ofSeconds(10);
 
     public static final Duration LEASE = Duration.ofSeconds(15);
 
-    public static Tenure of(Duration lease) {
-        return new Tenure(lease, LONGEST_CALL);
+    public static LeaseTiming of(Duration lease) {
+        return new LeaseTiming(lease, LONGEST_CALL);
     }
 }

@@ -13,7 +13,7 @@ import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.config.Loaded;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.postgres.PostgresServer;
-import dev.quorate.deploy.store.Shifts;
+import dev.quorate.deploy.store.LeaderElection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A bot that cannot begin its turn must not keep the others from theirs.
-final class TurnsTest {
+final class LeadershipLoopTest {
     @TempDir
     Path folder;
 
@@ -33,13 +33,13 @@ final class TurnsTest {
         try (var database = PostgresServer.in(folder)) {
             var configuration = configuration(database);
             var clock = new SystemClock();
-            try (var other = new Shifts((Store.Postgresql) configuration.store(), clock)) {
+            try (var other = new LeaderElection((Store.Postgresql) configuration.store(), clock)) {
                 database.sql("insert into run values ('forged', 1, 'lab', 'console:ops', '', '')");
                 Access none = _ -> {
                     throw new IllegalStateException("no turn is to begin");
                 };
-                var turns = new Turns(configuration, none, clock, () -> {});
-                assertThatThrownBy(turns::begin)
+                var leadership = new LeadershipLoop(configuration, none, clock, () -> {});
+                assertThatThrownBy(leadership::begin)
                         .isInstanceOf(CannotStart.class)
                         .hasMessageContaining("run forged has no proposal");
                 assertThat(other.lead()).isPresent();
@@ -52,18 +52,18 @@ final class TurnsTest {
     void a_bot_whose_turn_fails_as_it_begins_gives_the_lease_back_before_it_pauses() throws Exception {
         try (var database = PostgresServer.in(folder)) {
             var configuration = configuration(database);
-            try (var other = new Shifts((Store.Postgresql) configuration.store(), new SystemClock())) {
+            try (var other = new LeaderElection((Store.Postgresql) configuration.store(), new SystemClock())) {
                 var clock = new PausingClock();
-                var turns = new Turns(configuration, TurnsTest::simulated, clock, () -> {
+                var leadership = new LeadershipLoop(configuration, LeadershipLoopTest::simulated, clock, () -> {
                     clock.watched = Optional.of(Thread.currentThread());
                     throw new JournalException("the store did not answer in time");
                 });
                 var led = new AtomicBoolean();
                 clock.pausing = () -> {
                     led.set(other.lead().isPresent());
-                    turns.end();
+                    leadership.end();
                 };
-                turns.begin();
+                leadership.begin();
                 assertThat(led).isTrue();
             }
         }

@@ -14,19 +14,19 @@ import java.util.function.Supplier;
 
 /// What a bot hears while it stands by. What a chat sends to any bot (Slack over HTTP), and what is typed at this bot's
 /// console, is kept for the bot that leads.
-final class StandIn implements AutoCloseable {
+final class StandbyListener implements AutoCloseable {
     private final StandbyHandler handler;
-    private final List<ConsoleStandIn> consoles;
+    private final List<ConsoleStandby> consoles;
     private final List<Connection> services;
 
     /// Opens nothing yet.
     ///
     /// - `store`: the shared one, as a bot has it that stands by
     /// - `leader`: who leads; empty if nobody does
-    StandIn(Configuration configuration, Store store, Supplier<Optional<String>> leader, Clock clock) {
+    StandbyListener(Configuration configuration, Store store, Supplier<Optional<String>> leader, Clock clock) {
         handler = new StandbyHandler(store.inbox(), configuration.people(), clock);
         consoles = configuration.chats().console().stream()
-                .map(console -> new ConsoleStandIn(configuration, console, store, leader, clock))
+                .map(console -> new ConsoleStandby(configuration, console, store, leader, clock))
                 .toList();
         var signposts = new EndpointChooser(configuration.clusters().stream()
                 .map(cluster -> cluster.inventory())
@@ -50,12 +50,12 @@ final class StandIn implements AutoCloseable {
 
     /// This bot leads from now on; `close` follows when it lets people in.
     void readToTheEnd() {
-        consoles.forEach(ConsoleStandIn::readToTheEnd);
+        consoles.forEach(ConsoleStandby::readToTheEnd);
     }
 
     @Override
     public void close() {
-        consoles.forEach(ConsoleStandIn::close);
+        consoles.forEach(ConsoleStandby::close);
         services.forEach(Connection::close);
     }
 }

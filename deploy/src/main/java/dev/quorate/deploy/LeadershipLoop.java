@@ -5,8 +5,8 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.store.OpenStore;
-import dev.quorate.deploy.store.Shifts;
 import dev.quorate.journal.SqliteJournal;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// When a bot serves. Alone on its store it always does; one of several does while it leads, and stands by in between.
-final class Turns {
-    private static final Logger LOG = LoggerFactory.getLogger(Turns.class);
+final class LeadershipLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipLoop.class);
 
     /// People and systemd are promised 20 s; the rest is for the rooms to read the last words and for Java
     /// to end, which may write its archive of classes then.
@@ -32,13 +32,13 @@ final class Turns {
     private final Runnable ready;
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
-    private final AtomicReference<@Nullable StandIn> standIn = new AtomicReference<>();
+    private final AtomicReference<@Nullable StandbyListener> standbyListener = new AtomicReference<>();
 
     /// - `whenQuiet`: to be done when the bot has stopped and nothing of it is under way
     private record Turn(Bot bot, Runnable whenQuiet) {}
 
     /// - `ready`: told at the begin of each turn, when people have been let in
-    Turns(Configuration configuration, Access access, Clock clock, Runnable ready) {
+    LeadershipLoop(Configuration configuration, Access access, Clock clock, Runnable ready) {
         this.configuration = configuration;
         this.access = access;
         this.clock = clock;
@@ -95,11 +95,11 @@ final class Turns {
 
     /// What a bot had under way when its turn ended is taken up by whoever leads next.
     private void takeTurns(Store.Postgresql store) throws CannotListen, InterruptedException {
-        try (var shifts = new Shifts(store, clock)) {
+        try (var election = new LeaderElection(store, clock)) {
             while (!over.get()) {
-                var shift = await(shifts);
+                var shift = await(election);
                 try {
-                    start(shift.open(), () -> shifts.giveBack(shift));
+                    start(shift.open(), () -> election.giveBack(shift));
                     LOG.warn("this bot leads no more: {}", shift.awaitEnd());
                 } catch (JournalException e) {
                     LOG.warn("the turn did not begin, for the store did not do what was asked; another is tried", e);
@@ -116,29 +116,29 @@ final class Turns {
         }
     }
 
-    private Shifts.Shift await(Shifts shifts) throws CannotListen, InterruptedException {
-        var atOnce = shifts.lead();
+    private LeaderElection.Shift await(LeaderElection election) throws CannotListen, InterruptedException {
+        var atOnce = election.lead();
         if (atOnce.isPresent()) {
             return atOnce.get();
         }
-        if (standIn.get() == null) {
-            var made = new StandIn(configuration, shifts.whileStandingBy(), shifts::leader, clock);
-            standIn.set(made);
+        if (standbyListener.get() == null) {
+            var made = new StandbyListener(configuration, election.whileStandingBy(), election::leader, clock);
+            standbyListener.set(made);
             made.listen();
         }
-        var shift = shifts.await();
-        Optional.ofNullable(standIn.get()).ifPresent(StandIn::readToTheEnd);
+        var shift = election.await();
+        Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::readToTheEnd);
         return shift;
     }
 
     private void endStandIn() {
-        Optional.ofNullable(standIn.getAndSet(null)).ifPresent(StandIn::close);
+        Optional.ofNullable(standbyListener.getAndSet(null)).ifPresent(StandbyListener::close);
     }
 
     /// Once: by a signal, or by the end of the lease. Whoever comes second waits, for then the process ends, or the
     /// store is closed by which the lease is given back.
     private synchronized void endTurn() {
-        Optional.ofNullable(turn.getAndSet(null)).ifPresent(Turns::end);
+        Optional.ofNullable(turn.getAndSet(null)).ifPresent(LeadershipLoop::end);
     }
 
     private static void end(Turn turn) {

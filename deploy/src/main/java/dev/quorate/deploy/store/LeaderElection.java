@@ -4,10 +4,10 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.journal.Lease;
+import dev.quorate.journal.LeaseTiming;
 import dev.quorate.journal.PostgresqlJournal;
 import dev.quorate.journal.SharedKey;
 import dev.quorate.journal.Standby;
-import dev.quorate.journal.Tenure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URLEncoder;
@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The turns of one of several bots: it stands by until it leads, and leads until its lease is lost.
-public final class Shifts implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Shifts.class);
+public final class LeaderElection implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     /// So many beats may be lost in a row before the lease is.
@@ -36,7 +36,7 @@ public final class Shifts implements AutoCloseable {
     private volatile Optional<Shift> owed = Optional.empty();
 
     /// Throws JournalException if there is no such database, or it is not for us.
-    public Shifts(Store.Postgresql store, Clock clock) {
+    public LeaderElection(Store.Postgresql store, Clock clock) {
         this.store = store;
         this.clock = clock;
         this.standby = Standby.at(
@@ -44,8 +44,8 @@ public final class Shifts implements AutoCloseable {
                 OpenStore.read(store.password()),
                 store.key().map(key -> new SharedKey(OpenStore.read(key), seen(store))),
                 me(),
-                Tenure.of(store.lease()),
-                new SteadyTicks(clock));
+                LeaseTiming.of(store.lease()),
+                new SystemMonotonicClock(clock));
         try {
             makeFolder(store.folder());
         } catch (JournalException e) {

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /// The console of a bot that stands by. Whoever types there is heard by the bot that leads, and sees what that one
 /// tells at its own console.
-final class ConsoleStandIn implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ConsoleStandIn.class);
+final class ConsoleStandby implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleStandby.class);
 
     /// Whoever typed waits for it.
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(300);
@@ -39,7 +39,7 @@ final class ConsoleStandIn implements AutoCloseable {
     private boolean isLed = true;
     private boolean isOver;
 
-    ConsoleStandIn(
+    ConsoleStandby(
             Configuration configuration,
             Chats.Console settings,
             Store store,

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Two bots that take turns, each with a clock of its own that goes on when the spec says so.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ShiftsTest {
+final class LeaderElectionTest {
     private static final Duration LEASE = Duration.ofMinutes(5);
 
     private Path folder;
@@ -39,16 +39,17 @@ final class ShiftsTest {
         database.close();
     }
 
-    private Shifts shifts(String name, Clock clock) throws IOException {
+    private LeaderElection election(String name, Clock clock) throws IOException {
         var own = folder.resolve(name);
         var password = Files.writeString(folder.resolve(name + ".password"), PostgresServer.PASSWORD);
-        return new Shifts(new Store.Postgresql(database.address(), new SecretFile(password), own, LEASE), clock);
+        return new LeaderElection(
+                new Store.Postgresql(database.address(), new SecretFile(password), own, LEASE), clock);
     }
 
     @Test
     void one_leads_the_other_knows_who_and_leads_when_the_lease_is_given_back() throws Exception {
-        try (var ada = shifts("ada", new HandClock());
-                var bob = shifts("bob", new HandClock())) {
+        try (var ada = election("ada", new HandClock());
+                var bob = election("bob", new HandClock())) {
             var first = ada.lead().orElseThrow();
             assertThat(first.open().mayAct()).isTrue();
             assertThat(bob.lead()).isEmpty();
@@ -67,7 +68,7 @@ final class ShiftsTest {
     @Test
     void the_leader_beats_several_times_within_its_lease_and_its_turn_ends_with_the_lease() throws Exception {
         var clock = new HandClock();
-        try (var ada = shifts("ada", clock)) {
+        try (var ada = election("ada", clock)) {
             var shift = ada.lead().orElseThrow();
             var end = clock.now.plus(LEASE.multipliedBy(3));
             while (clock.now.isBefore(end)) {
@@ -85,7 +86,7 @@ final class ShiftsTest {
     @Test
     void a_bot_whose_folder_cannot_be_made_takes_no_turns() throws IOException {
         Files.writeString(folder.resolve("eve"), "in the way");
-        assertThatThrownBy(() -> shifts("eve", new HandClock()))
+        assertThatThrownBy(() -> election("eve", new HandClock()))
                 .isInstanceOf(JournalException.class)
                 .hasMessageContaining("cannot be made; write another store-folder");
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two bots on one PostgreSQL; what Slack sends goes to the one that stands by, as a load balancer would have it.
-final class StandInTest {
+final class StandbyListenerTest {
     private static final String SECRET = "8f742231b10e8888abcd99yyyzzz85a5";
     private static final String ROOM = "C0OPS0001";
     private static final String ALICE = "U0ALICE01";
@@ -60,7 +60,7 @@ final class StandInTest {
         leading = address();
         standingBy = address();
         ada = served("ada", leading);
-        Waiting.until("a bot that leads", SOON, () -> ada.turns() == 1);
+        Waiting.until("a bot that leads", SOON, () -> ada.leadership() == 1);
         bea = served("bea", standingBy);
         Waiting.until("a bot that stands by", SOON, () -> answers(standingBy));
         record = database.reading();
@@ -138,7 +138,7 @@ final class StandInTest {
                 .filteredOn(act -> act.startsWith("RemoveMember["))
                 .hasSize(1);
         assertThat(record.inbox().kept()).isEmpty();
-        assertThat(bea.turns()).isZero();
+        assertThat(bea.leadership()).isZero();
         assertThat(slack.violations()).isEmpty();
     }
 
@@ -155,9 +155,9 @@ final class StandInTest {
         var early = bea.says("bob", "status");
         Waiting.until("an answer", SOON, early::hasEnded);
         assertThat(early.exit()).as(early.text()).isZero();
-        assertThat(bea.turns()).isZero();
+        assertThat(bea.leadership()).isZero();
         ada.close();
-        Waiting.until("the other bot to lead", SOON, () -> bea.turns() == 1);
+        Waiting.until("the other bot to lead", SOON, () -> bea.leadership() == 1);
         var late = bea.says("bob", "status");
         Waiting.until("an answer", SOON, late::hasEnded);
         assertThat(late.exit()).as(late.text()).isZero();

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 
 /// The two answers to how much time has passed, with a wall clock that is set by hand. Java's own counter runs on
 /// meanwhile, by much less than the minutes here.
-final class SteadyTicksTest {
+final class SystemMonotonicClockTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final WallClock wall = new WallClock();
-    private final SteadyTicks ticks = new SteadyTicks(wall);
+    private final SystemMonotonicClock ticks = new SystemMonotonicClock(wall);
 
     @Test
     void a_wall_clock_that_is_set_forward_makes_nobody_lead_too_early() {
