@@ -8,9 +8,9 @@ import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.Spot;
 import dev.quorate.chat.discord.api.Tokens;
 import dev.quorate.chat.discord.cards.ComponentRendering;
-import dev.quorate.chat.discord.hearing.Completion;
-import dev.quorate.chat.discord.hearing.Gateway;
-import dev.quorate.chat.discord.hearing.Hearing;
+import dev.quorate.chat.discord.inbound.Completion;
+import dev.quorate.chat.discord.inbound.DiscordListener;
+import dev.quorate.chat.discord.inbound.Gateway;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Offer;
@@ -80,7 +80,7 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
 
     /// Returns at once: Discord may be away. Throws where Discord has no room for all commands.
     public synchronized void start(MessageHandler handler) {
-        var hearing = new Hearing(
+        var hearing = new DiscordListener(
                 settings.guilds(),
                 commands.offers(),
                 commands.completion(),

@@ -2,7 +2,7 @@ package dev.quorate.chat.discord;
 
 import dev.quorate.chat.discord.api.Spot;
 import dev.quorate.chat.discord.cards.Modals;
-import dev.quorate.chat.discord.hearing.Forms;
+import dev.quorate.chat.discord.inbound.Forms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.notice.Card;

@@ -48,15 +48,15 @@ public final class Directory {
             People.Account account, Place place, Function<String, Optional<JsonNode>> channels) {
         var channel = Spot.channel(place);
         if (channel.isEmpty() || !account.chat().equals(Spot.CHAT) || !Spot.isId(account.id())) {
-            return Optional.of(Doubts.notSaidHere());
+            return Optional.of(AccountEligibility.notSaidHere());
         }
         try {
             var room = channels.apply(channel.get()).orElseThrow(() -> new Unanswered("it knows no such channel"));
-            return Doubts.aboutRoom(room, channel.get(), guilds)
+            return AccountEligibility.aboutRoom(room, channel.get(), guilds)
                     .or(() -> aboutThread(place, room, channels))
                     .or(() -> aboutMember(account.id(), room.path("guild_id").asText()));
         } catch (Unanswered e) {
-            return Optional.of(Doubts.notLookedUp(e.why));
+            return Optional.of(AccountEligibility.notLookedUp(e.why));
         }
     }
 
@@ -66,7 +66,7 @@ public final class Directory {
         return Spot.of(place)
                 .flatMap(Spot::thread)
                 .flatMap(channels)
-                .flatMap(thread -> Doubts.aboutThread(thread, room));
+                .flatMap(thread -> AccountEligibility.aboutThread(thread, room));
     }
 
     /// That somebody is no member is remembered like everything else: whoever is none must not use up the calls
@@ -78,8 +78,8 @@ public final class Directory {
                         Call.get("guilds/{}/members/{}", guild, user),
                         Codes.UNKNOWN_MEMBER,
                         Codes.UNKNOWN_USER)
-                .map(member -> Doubts.aboutMember(member, user, clock.now()))
-                .orElseGet(() -> Optional.of(Doubts.notAMember()));
+                .map(member -> AccountEligibility.aboutMember(member, user, clock.now()))
+                .orElseGet(() -> Optional.of(AccountEligibility.notAMember()));
     }
 
     /// Empty where there is none with that id, which may change with the next word in a thread.

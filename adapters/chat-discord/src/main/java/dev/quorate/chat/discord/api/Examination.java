@@ -128,7 +128,7 @@ public final class Examination {
 
     private void room(String channel) {
         asked("room " + channel, Call.get("channels/{}", channel))
-                .ifPresent(room -> Doubts.aboutRoom(room, channel, guilds)
+                .ifPresent(room -> AccountEligibility.aboutRoom(room, channel, guilds)
                         .ifPresentOrElse(
                                 doubt -> bad("room " + channel + ": " + doubt.why(), doubt.instead()),
                                 () -> permissions(channel, room)));

@@ -41,7 +41,8 @@ public final class CardMessage {
         var file = Line.of("Every command of it stands in ")
                 .andCode(WholePlan.document(card).fileName())
                 .and(".");
-        return Messages.laidOut(List.of(text.framed(card), TextDisplay.of(Markdown.of(file, Room.FILE))), true);
+        return Messages.laidOut(
+                List.of(text.framed(card), TextDisplay.of(Markdown.of(file, MessageLimits.FILE))), true);
     }
 
     /// Whether every step of the plan and every note on it stand on the card. If not, it is approved only by those
@@ -65,16 +66,16 @@ public final class CardMessage {
 
     /// - `asks`: whether it may be answered in words
     private static Text text(Card card, Line title, boolean asks) {
-        var heading = Markdown.of(Line.bold(title.plain()), Room.TITLE);
-        var facts = Markdown.of(facts(card), Room.FACTS);
-        var room = Room.CARD - heading.length() - facts.length() - Room.SMALL_PRINT;
+        var heading = Markdown.of(Line.bold(title.plain()), MessageLimits.TITLE);
+        var facts = Markdown.of(facts(card), MessageLimits.FACTS);
+        var room = MessageLimits.CARD - heading.length() - facts.length() - MessageLimits.SMALL_PRINT;
         var steps = StepLines.of(card, room, room, line -> Markdown.of(line).length());
         var small = Line.of(Inert.plain(smallPrint(card, steps.hidden() == 0, asks)));
         return new Text(
                 heading,
                 facts,
                 Markdown.of(steps.lines(), Integer.MAX_VALUE),
-                Markdown.SMALL + Markdown.of(small, Room.SMALL_PRINT - Markdown.SMALL.length()),
+                Markdown.SMALL + Markdown.of(small, MessageLimits.SMALL_PRINT - Markdown.SMALL.length()),
                 steps.hidden());
     }
 

@@ -35,11 +35,12 @@ final class Messages {
 
     /// The first of the budgets by which everything has room; by the least of them lines are cut.
     static Rendered<MessageCreateData> rendered(Function<Budget, Sheet> sheet, boolean silent) {
-        var budgets = Room.sheets();
+        var budgets = MessageLimits.sheets();
         for (var budget : budgets) {
             var some = sheet.apply(budget);
             var text = Markdown.of(some.lines(), Integer.MAX_VALUE).length();
-            if (text <= Room.CONTENT && text + Markdown.fence(some.columns()).length() <= Room.COMPONENTS) {
+            if (text <= MessageLimits.CONTENT
+                    && text + Markdown.fence(some.columns()).length() <= MessageLimits.COMPONENTS) {
                 return rendered(some, silent);
             }
         }
@@ -47,7 +48,7 @@ final class Messages {
     }
 
     private static Rendered<MessageCreateData> rendered(Sheet sheet, boolean silent) {
-        var text = Markdown.of(sheet.lines(), Room.CONTENT);
+        var text = Markdown.of(sheet.lines(), MessageLimits.CONTENT);
         var message = sheet.columns().isEmpty()
                 ? content(text.isBlank() ? "(blank)" : text, silent)
                 : columns(text, sheet, silent);
@@ -62,7 +63,7 @@ final class Messages {
         var fence = Markdown.fence(sheet.columns());
         var parts = text.isEmpty() ? List.of(fence) : List.of(text, fence);
         var whole = String.join("\n", parts);
-        return sheet.heard() || whole.length() > Room.CONTENT
+        return sheet.heard() || whole.length() > MessageLimits.CONTENT
                 ? laidOut(parts.stream().map(TextDisplay::of).toList(), silent)
                 : content(whole, silent);
     }
@@ -71,7 +72,7 @@ final class Messages {
     /// state.
     static Optional<MessageCreateData> joined(MessageCreateData first, MessageCreateData next) {
         var content = first.getContent() + "\n" + next.getContent();
-        return content.length() > Room.CONTENT || !isText(first) || !isText(next)
+        return content.length() > MessageLimits.CONTENT || !isText(first) || !isText(next)
                 ? Optional.empty()
                 : Optional.of(blank(first.isSuppressedNotifications() && next.isSuppressedNotifications())
                         .setContent(content)
@@ -88,7 +89,7 @@ final class Messages {
                 String.join("", members.stream().map(id -> " <@" + id + ">").toList());
         return blank(false)
                 .mentionUsers(members)
-                .setContent(Markdown.of(line, Room.CONTENT - mentions.length()) + mentions)
+                .setContent(Markdown.of(line, MessageLimits.CONTENT - mentions.length()) + mentions)
                 .build();
     }
 }

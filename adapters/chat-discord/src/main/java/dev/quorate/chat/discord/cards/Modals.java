@@ -102,7 +102,7 @@ public final class Modals {
     }
 
     private static TextDisplay text(List<Line> lines) {
-        return TextDisplay.of(Markdown.of(lines, Room.MODAL));
+        return TextDisplay.of(Markdown.of(lines, MessageLimits.MODAL));
     }
 
     private static Label reading(Card card) {

@@ -28,7 +28,7 @@ final class CardMessageTest {
                 .map(card -> DynamicTest.dynamicTest(card.getKey(), () -> {
                     var message = CardMessage.of(card.getValue());
                     Measure.isWithinLimits(message);
-                    Json.matches("card-" + card.getKey(), List.of(message));
+                    RenderedJson.matches("card-" + card.getKey(), List.of(message));
                 }));
     }
 
@@ -57,7 +57,7 @@ final class CardMessageTest {
     @Test
     void who_sees_no_embeds_reads_the_steps_the_risk_the_arithmetic_and_the_digest() {
         for (var card : cards().values()) {
-            var json = Json.of(CardMessage.of(card));
+            var json = RenderedJson.of(CardMessage.of(card));
             assertThat(json.path("embeds")).isEmpty();
             assertThat(read(CardMessage.of(card))).contains("Risk: ", "Quorum during: at worst", "\n1. ");
         }
@@ -84,7 +84,7 @@ final class CardMessageTest {
     @Test
     void an_edit_of_a_decided_card_takes_its_buttons_away() {
         for (var state : List.of("done", "failed", "denied", "expired", "void")) {
-            var edit = Json.of(MessageEditData.fromCreateData(message(state)));
+            var edit = RenderedJson.of(MessageEditData.fromCreateData(message(state)));
             assertThat(edit.path("components")).as(state).hasSize(1);
             assertThat(rows(edit)).as(state).isEmpty();
         }
@@ -156,8 +156,8 @@ final class CardMessageTest {
         var card = card("waiting");
         var rendered = new ComponentRendering().line(new Notice.PlanPreviewed(card));
         Measure.isWithinLimits(rendered.message());
-        Json.matches("preview", List.of(rendered.message()));
-        assertThat(rows(Json.of(rendered.message()))).isEmpty();
+        RenderedJson.matches("preview", List.of(rendered.message()));
+        assertThat(rows(RenderedJson.of(rendered.message()))).isEmpty();
         assertThat(rendered.file()).contains(WholePlan.document(card));
         assertThat(read(rendered.message())).doesNotContain("To type instead");
     }
@@ -167,7 +167,7 @@ final class CardMessageTest {
         cards().forEach((name, card) -> {
             var message = CardMessage.of(card);
             assertThat(message.isSuppressedNotifications()).as(name).isFalse();
-            assertThat(Oracle.alive(Json.of(message))).as(name).isEmpty();
+            assertThat(Oracle.alive(RenderedJson.of(message))).as(name).isEmpty();
         });
     }
 
@@ -230,8 +230,8 @@ final class CardMessageTest {
 
     /// The actions of each row.
     private static List<String> rows(Card card) {
-        return rows(Json.of(CardMessage.of(card)))
-                .map(row -> Json.all(row.path("components")).stream()
+        return rows(RenderedJson.of(CardMessage.of(card)))
+                .map(row -> RenderedJson.all(row.path("components")).stream()
                         .map(button -> ButtonTag.parse(button.path("custom_id").asText())
                                 .orElseThrow()
                                 .button()
@@ -241,19 +241,19 @@ final class CardMessageTest {
     }
 
     private static List<JsonNode> buttons(Card card) {
-        return rows(Json.of(CardMessage.of(card)))
-                .flatMap(row -> Json.all(row.path("components")).stream())
+        return rows(RenderedJson.of(CardMessage.of(card)))
+                .flatMap(row -> RenderedJson.all(row.path("components")).stream())
                 .toList();
     }
 
     private static Stream<JsonNode> rows(JsonNode message) {
-        return Json.all(message.path("components")).stream()
+        return RenderedJson.all(message.path("components")).stream()
                 .filter(part -> part.path("type").asInt() == 1);
     }
 
     /// All that a client shows of it who shows no embeds, one text below the other.
     static String read(MessageCreateData message) {
-        var json = Json.of(message);
+        var json = RenderedJson.of(message);
         return Stream.concat(Stream.of(json.path("content")), json.path("components").findValues("content").stream())
                 .map(text -> Reading.of(text.asText()).stream()
                         .map(Reading.Piece::text)

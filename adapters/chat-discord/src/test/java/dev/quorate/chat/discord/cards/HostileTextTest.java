@@ -39,7 +39,7 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
 
     @Override
     protected void isHarmless(MessageCreateData message) {
-        assertThat(Oracle.alive(Json.of(message))).isEmpty();
+        assertThat(Oracle.alive(RenderedJson.of(message))).isEmpty();
         Measure.isWithinLimits(message);
     }
 
@@ -63,21 +63,21 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
             var card = card(hostile, RunState.WAITING);
             for (var modal : List.of(Modals.approval(card), Modals.denial(card), Modals.abortion(card))) {
                 Measure.isWithinLimits(modal);
-                assertThat(Oracle.alive(Json.of(modal))).isEmpty();
+                assertThat(Oracle.alive(RenderedJson.of(modal))).isEmpty();
             }
             for (var call : List.of(
                     RENDERING.call(card, List.of(BOB)),
                     RENDERING.reminder(card, List.of(BOB)),
                     RENDERING.expired(card, BOB))) {
                 Measure.isWithinLimits(call);
-                assertThat(Oracle.alive(Json.of(call), Set.of(BOB))).isEmpty();
+                assertThat(Oracle.alive(RenderedJson.of(call), Set.of(BOB))).isEmpty();
             }
         }
     }
 
     /// All that the host said stands in one fence, each line of it behind the gutter.
     private static void isFramed(MessageCreateData message) {
-        var said = Json.of(message)
+        var said = RenderedJson.of(message)
                 .path("components")
                 .findValues("content")
                 .getLast()

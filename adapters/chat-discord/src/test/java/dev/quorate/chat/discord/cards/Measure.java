@@ -16,19 +16,21 @@ final class Measure {
     private final List<String> found = new ArrayList<>();
 
     static void isWithinLimits(MessageCreateData message) {
-        assertThat(message(Json.of(message))).as(message.getContent()).isEmpty();
-        assertThat(Limits.violations(Json.of(message))).as(message.getContent()).isEmpty();
+        assertThat(message(RenderedJson.of(message))).as(message.getContent()).isEmpty();
+        assertThat(Limits.violations(RenderedJson.of(message)))
+                .as(message.getContent())
+                .isEmpty();
     }
 
     static void isWithinLimits(Modal modal) {
-        assertThat(modal(Json.of(modal))).as(modal.getTitle()).isEmpty();
+        assertThat(modal(RenderedJson.of(modal))).as(modal.getTitle()).isEmpty();
     }
 
     static List<String> message(JsonNode json) {
         var measure = new Measure();
         var texts = json.path("components").findValues("content");
         measure.length(json, "content", texts.isEmpty() ? 1 : 0, texts.isEmpty() ? 1_800 : 0);
-        measure.count("embeds", Json.all(json.path("embeds")).size(), 0);
+        measure.count("embeds", RenderedJson.all(json.path("embeds")).size(), 0);
         measure.count(
                 "characters of the components",
                 texts.stream().mapToInt(text -> text.asText().length()).sum(),
@@ -41,7 +43,7 @@ final class Measure {
         var measure = new Measure();
         measure.length(json, "title", 1, 45);
         measure.length(json, "custom_id", 1, 100);
-        var parts = Json.all(json.path("components"));
+        var parts = RenderedJson.all(json.path("components"));
         measure.count("parts of a modal", parts.size(), 5);
         if (parts.stream().noneMatch(part -> part.has("component"))) {
             measure.found.add("nothing to fill in");
@@ -51,13 +53,13 @@ final class Measure {
     }
 
     private void rows(JsonNode json) {
-        var rows = Json.all(json.path("components")).stream()
+        var rows = RenderedJson.all(json.path("components")).stream()
                 .filter(part -> part.path("type").asInt() == 1)
                 .toList();
         count("rows", rows.size(), 2);
         var ids = new HashSet<String>();
         for (var row : rows) {
-            var buttons = Json.all(row.path("components"));
+            var buttons = RenderedJson.all(row.path("components"));
             count("buttons of a row", buttons.size(), 5);
             for (var button : buttons) {
                 length(button, "label", 1, 80);

@@ -90,8 +90,8 @@ final class ModalsTest {
 
     private static void golden(String name, Modal modal) {
         Measure.isWithinLimits(modal);
-        assertThat(Oracle.alive(Json.of(modal))).isEmpty();
-        Json.matches(name, List.of(modal));
+        assertThat(Oracle.alive(RenderedJson.of(modal))).isEmpty();
+        RenderedJson.matches(name, List.of(modal));
     }
 
     private static ButtonId tag(Modal modal) {
@@ -99,12 +99,12 @@ final class ModalsTest {
     }
 
     private static String text(Modal modal) {
-        return Json.of(modal).path("components").path(0).path("content").asText();
+        return RenderedJson.of(modal).path("components").path(0).path("content").asText();
     }
 
     /// Their custom ids, with a question mark after those that may stay empty.
     private static List<String> inputs(Modal modal) {
-        return Json.all(Json.of(modal).path("components")).stream()
+        return RenderedJson.all(RenderedJson.of(modal).path("components")).stream()
                 .filter(part -> part.has("component"))
                 .map(part -> part.path("component"))
                 .map((JsonNode input) -> input.path("custom_id").asText()

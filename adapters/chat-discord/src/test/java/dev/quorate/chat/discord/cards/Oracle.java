@@ -60,7 +60,7 @@ final class Oracle {
         if (!allowed.path("parse").isArray() || !allowed.path("parse").isEmpty()) {
             found.add("allowed mentions " + allowed);
         }
-        Json.all(allowed.path("users")).stream()
+        RenderedJson.all(allowed.path("users")).stream()
                 .filter(user -> !called.contains(user.asText()))
                 .forEach(user -> found.add("may mention " + user));
         if (!allowed.path("roles").isEmpty() || allowed.path("replied_user").asBoolean()) {

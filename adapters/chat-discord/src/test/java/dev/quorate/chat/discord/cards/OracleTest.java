@@ -79,17 +79,17 @@ final class OracleTest {
 
     @Test
     void a_mention_is_alive_unless_it_is_meant() {
-        var call = Json.of(Calls.approvers(card(), List.of("80351110224678912")));
+        var call = RenderedJson.of(Calls.approvers(card(), List.of("80351110224678912")));
         assertThat(Oracle.alive(call)).hasSize(3);
         assertThat(Oracle.alive(call, Set.of("80351110224678912"))).isEmpty();
     }
 
     @Test
     void parts_that_we_never_post_are_found_and_so_are_mentions_that_are_let_through() {
-        var message = (ObjectNode) Json.of(CardMessage.of(card()));
+        var message = (ObjectNode) RenderedJson.of(CardMessage.of(card()));
         assertThat(Oracle.alive(message)).isEmpty();
-        assertThat(Oracle.alive(Json.parsed("{\"content\": \"a\"}"))).hasSize(1);
-        message.set("allowed_mentions", Json.parsed("{\"parse\": [\"everyone\"]}"));
+        assertThat(Oracle.alive(RenderedJson.parsed("{\"content\": \"a\"}"))).hasSize(1);
+        message.set("allowed_mentions", RenderedJson.parsed("{\"parse\": [\"everyone\"]}"));
         assertThat(Oracle.alive(message)).hasSize(1);
         ((ObjectNode) message.path("components").path(0)).put("url", "x");
         assertThat(Oracle.alive(message)).hasSize(2);

@@ -32,7 +32,7 @@ final class ThreadTest {
                 .map(notice -> RENDERING.line(notice).message())
                 .toList();
         messages.forEach(Measure::isWithinLimits);
-        Json.matches("thread", messages);
+        RenderedJson.matches("thread", messages);
     }
 
     @Test
@@ -102,10 +102,11 @@ final class ThreadTest {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
         var call = RENDERING.call(card, List.of(BOB, CAROL, "everyone", "&165511591545143296", "1|x", "alice", ""));
         Measure.isWithinLimits(call);
-        Json.matches("calls", List.of(call, RENDERING.reminder(card, List.of(BOB)), RENDERING.expired(card, CAROL)));
+        RenderedJson.matches(
+                "calls", List.of(call, RENDERING.reminder(card, List.of(BOB)), RENDERING.expired(card, CAROL)));
         assertThat(call.getContent()).endsWith(" <@" + BOB + "> <@" + CAROL + ">");
         assertThat(call.getMentionedUsers()).containsExactlyInAnyOrder(BOB, CAROL);
-        assertThat(Oracle.alive(Json.of(call), Set.of(BOB, CAROL))).isEmpty();
+        assertThat(Oracle.alive(RenderedJson.of(call), Set.of(BOB, CAROL))).isEmpty();
         assertThat(call.isSuppressedNotifications()).isFalse();
         assertThat(RENDERING.reminder(card, List.of(BOB)).getContent()).contains("Half of the time is gone");
         assertThat(RENDERING.expired(card, CAROL).getContent())
@@ -118,7 +119,7 @@ final class ThreadTest {
     void the_live_tail_shows_the_last_lines_and_counts_the_others() {
         var live = RENDERING.tail(Scenes.about(8), lines(40), 412);
         Measure.isWithinLimits(live);
-        Json.matches("tail-live", List.of(live));
+        RenderedJson.matches("tail-live", List.of(live));
         assertThat(CardMessageTest.read(live))
                 .contains("the last 15 of 412 lines", "| line 40")
                 .doesNotContain("| line 25\n");
@@ -129,7 +130,7 @@ final class ThreadTest {
     void an_excerpt_has_head_and_tail_and_the_file_has_everything() {
         var excerpt = RENDERING.excerpt(Scenes.about(8), lines(412), 412);
         Measure.isWithinLimits(excerpt);
-        Json.matches("excerpt", List.of(excerpt));
+        RenderedJson.matches("excerpt", List.of(excerpt));
         assertThat(CardMessageTest.read(excerpt))
                 .contains("| line 8\n... 392 lines omitted, see file\n| line 401")
                 .endsWith("| line 412");
@@ -146,7 +147,7 @@ final class ThreadTest {
         var late = RENDERING.late(
                 List.of(new HostJournal(Scenes.about(8), lines(30)), new HostJournal(Scenes.about(9), lines(3))));
         Measure.isWithinLimits(late.message());
-        Json.matches("late", List.of(late.message()));
+        RenderedJson.matches("late", List.of(late.message()));
         assertThat(late.file().map(Document::fileName)).contains("plan-7f3a91c2-late.log");
     }
 

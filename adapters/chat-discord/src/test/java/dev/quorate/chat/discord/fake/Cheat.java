@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 public final class Cheat {
     private final String id;
     private final World world;
-    private final Messages messages;
+    private final FakeMessages messages;
     private final Person person;
 
-    Cheat(String id, World world, Messages messages, Person person) {
+    Cheat(String id, World world, FakeMessages messages, Person person) {
         this.id = id;
         this.world = world;
         this.messages = messages;

@@ -14,11 +14,11 @@ final class CommandRoutes {
         this.ledger = ledger;
     }
 
-    Answer replaceGlobal(Call call) {
+    Answer replaceGlobal(RestCall call) {
         return replace(call, "");
     }
 
-    Answer replaceInGuild(Call call) {
+    Answer replaceInGuild(RestCall call) {
         if (!world.guilds().containsKey(call.at(3))
                 || !world.guilds().get(call.at(3)).isBotIn()) {
             throw new Refused(403, 50_001, "Missing Access");
@@ -26,7 +26,7 @@ final class CommandRoutes {
         return replace(call, call.at(3));
     }
 
-    private Answer replace(Call call, String guild) {
+    private Answer replace(RestCall call, String guild) {
         own(call);
         var commands = Json.list(call.body(), "list");
         var violations = CommandRules.violations(commands);
@@ -58,17 +58,17 @@ final class CommandRoutes {
         return made;
     }
 
-    Answer listGlobal(Call call) {
+    Answer listGlobal(RestCall call) {
         own(call);
         return Answer.ok(Json.array(world.commands().getOrDefault("", List.of())));
     }
 
-    Answer listInGuild(Call call) {
+    Answer listInGuild(RestCall call) {
         own(call);
         return Answer.ok(Json.array(world.commands().getOrDefault(call.at(3), List.of())));
     }
 
-    private static void own(Call call) {
+    private static void own(RestCall call) {
         if (!call.at(1).equals(World.APP)) {
             throw new Refused(403, 20_012, "You are not authorized to perform this action on this application");
         }

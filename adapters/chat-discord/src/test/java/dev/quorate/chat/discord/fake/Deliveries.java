@@ -51,7 +51,7 @@ final class Deliveries {
         if (own && !echoes) {
             return;
         }
-        var heard = Messages.masked(room, message);
+        var heard = FakeMessages.masked(room, message);
         room.guild().ifPresent(guild -> {
             heard.put("guild_id", guild.id());
             guild.findMember(Json.text(message.path("author"), "id"))

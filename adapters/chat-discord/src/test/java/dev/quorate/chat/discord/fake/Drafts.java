@@ -19,7 +19,7 @@ final class Drafts {
     }
 
     /// Ends the call where Discord refuses the message, and notes it in any case. `old` is what is edited.
-    void check(String where, Room room, Call call, JsonNode body, Optional<ObjectNode> old) {
+    void check(String where, Room room, RestCall call, JsonNode body, Optional<ObjectNode> old) {
         var whole = merged(body, old);
         var violations = Limits.violations(whole);
         ledger.addAll(where, violations);
@@ -57,7 +57,7 @@ final class Drafts {
                 && Json.list(message, "attachments").isEmpty();
     }
 
-    private void sizes(String where, Call call) {
+    private void sizes(String where, RestCall call) {
         if (call.bytes() > REQUEST_BYTES) {
             ledger.add(where + ": a request of " + call.bytes() + " of at most " + REQUEST_BYTES + " bytes");
             throw new Refused(413, 40_005, "Request entity too large");
@@ -75,7 +75,7 @@ final class Drafts {
         }
     }
 
-    private void files(String where, Call call, JsonNode body) {
+    private void files(String where, RestCall call, JsonNode body) {
         var named = Json.list(body, "attachments");
         for (var file : call.files()) {
             var described = named.stream()
@@ -90,7 +90,7 @@ final class Drafts {
         }
     }
 
-    private void rights(Room room, Call call, JsonNode body) {
+    private void rights(Room room, RestCall call, JsonNode body) {
         if (room.guild().filter(Guild::isBotIn).isEmpty()) {
             return;
         }

@@ -31,10 +31,10 @@ public final class FakeDiscord implements AutoCloseable {
     private final List<Ring> rings = new ArrayList<>();
     private final World world;
     private final Identifies identifies;
-    private final Interactions interactions;
-    private final Gateway gateway;
+    private final FakeInteractions interactions;
+    private final FakeGateway gateway;
     private final Deliveries deliveries;
-    private final Messages messages;
+    private final FakeMessages messages;
     private final Threads threads;
     private final Pace pace;
     private final RestApi api;
@@ -43,10 +43,10 @@ public final class FakeDiscord implements AutoCloseable {
     private FakeDiscord(Clock clock) {
         world = new World(clock);
         identifies = new Identifies(clock, ledger);
-        interactions = new Interactions(ledger, faults);
-        gateway = new Gateway(ledger, faults, identifies, this::greeting);
+        interactions = new FakeInteractions(ledger, faults);
+        gateway = new FakeGateway(ledger, faults, identifies, this::greeting);
         deliveries = new Deliveries(faults, gateway::dispatch);
-        messages = new Messages(world, deliveries);
+        messages = new FakeMessages(world, deliveries);
         threads = new Threads(world, ledger, deliveries, messages);
         pace = new Pace(clock, ledger);
         api = new RestApi(world, ledger, faults, pace, interactions, routes());
@@ -74,7 +74,7 @@ public final class FakeDiscord implements AutoCloseable {
     private List<Session.Event> greeting() {
         pace.newcomer();
         synchronized (world) {
-            return Payloads.greeting(world);
+            return GatewayPayloads.greeting(world);
         }
     }
 

@@ -24,17 +24,17 @@ final class InteractionRoutes {
             Interaction.AUTOCOMPLETE, Set.of(CHOICES),
             Interaction.MODAL, Set.of(MESSAGE, DEFERRED_MESSAGE, DEFERRED_UPDATE, UPDATE));
 
-    private final Interactions interactions;
+    private final FakeInteractions interactions;
     private final Ledger ledger;
     private final Answers answers;
 
-    InteractionRoutes(Interactions interactions, Ledger ledger, Answers answers) {
+    InteractionRoutes(FakeInteractions interactions, Ledger ledger, Answers answers) {
         this.interactions = interactions;
         this.ledger = ledger;
         this.answers = answers;
     }
 
-    Answer callback(Call call) {
+    Answer callback(RestCall call) {
         var interaction = interactions
                 .find(call.at(2))
                 .filter(known -> known.id().equals(call.at(1)))
@@ -59,7 +59,7 @@ final class InteractionRoutes {
                 : Answer.none();
     }
 
-    private Optional<ObjectNode> effect(Interaction interaction, int type, Call call, JsonNode data) {
+    private Optional<ObjectNode> effect(Interaction interaction, int type, RestCall call, JsonNode data) {
         return switch (type) {
             case MESSAGE -> Optional.of(answers.said("callback", interaction, call, data));
             case DEFERRED_MESSAGE -> Optional.of(answers.deferred(interaction, data));

@@ -13,13 +13,13 @@ final class MessageRoutes {
 
     private final World world;
     private final Ledger ledger;
-    private final Messages messages;
+    private final FakeMessages messages;
     private final Drafts drafts;
     private final Mentions mentions;
     private final Threads threads;
     private final List<Ring> rings;
 
-    MessageRoutes(World world, Ledger ledger, Messages messages, Drafts drafts, Threads threads, List<Ring> rings) {
+    MessageRoutes(World world, Ledger ledger, FakeMessages messages, Drafts drafts, Threads threads, List<Ring> rings) {
         this.world = world;
         this.ledger = ledger;
         this.messages = messages;
@@ -29,7 +29,7 @@ final class MessageRoutes {
         this.rings = rings;
     }
 
-    Answer post(Call call) {
+    Answer post(RestCall call) {
         var room = room(call);
         Rights.require(world, room, Rights.speaking(room));
         if (room.isDirect() && Json.flag(room.info(), "closed")) {
@@ -100,7 +100,7 @@ final class MessageRoutes {
         mentions.links(where, ComponentRules.read(body), Json.number(message, "flags"));
     }
 
-    Answer edit(Call call) {
+    Answer edit(RestCall call) {
         var room = room(call);
         Rights.require(world, room);
         var message = message(room, call.at(3));
@@ -115,7 +115,7 @@ final class MessageRoutes {
         return Answer.ok(message.deepCopy());
     }
 
-    Answer delete(Call call) {
+    Answer delete(RestCall call) {
         var room = room(call);
         var message = message(room, call.at(3));
         Rights.require(world, room, isOwn(message) ? new Permission[0] : new Permission[] {Permission.MANAGE_MESSAGES});
@@ -124,14 +124,14 @@ final class MessageRoutes {
         return Answer.none();
     }
 
-    Answer get(Call call) {
+    Answer get(RestCall call) {
         var room = room(call);
         Rights.require(world, room, Permission.READ_MESSAGE_HISTORY);
-        return Answer.ok(Messages.masked(room, message(room, call.at(3))));
+        return Answer.ok(FakeMessages.masked(room, message(room, call.at(3))));
     }
 
     /// Newest first. Whoever may not read the past reads nothing.
-    Answer list(Call call) {
+    Answer list(RestCall call) {
         var room = room(call);
         Rights.require(world, room);
         var limit = call.get("limit").isEmpty() ? 50 : Integer.parseInt(call.get("limit"));
@@ -145,11 +145,11 @@ final class MessageRoutes {
         var page = page(call, List.copyOf(room.messages().values()), limit);
         return Answer.ok(Json.array(page.stream()
                 .sorted(Comparator.comparingLong(MessageRoutes::number).reversed())
-                .map(message -> Messages.masked(room, message))
+                .map(message -> FakeMessages.masked(room, message))
                 .toList()));
     }
 
-    private static List<ObjectNode> page(Call call, List<ObjectNode> oldestFirst, int limit) {
+    private static List<ObjectNode> page(RestCall call, List<ObjectNode> oldestFirst, int limit) {
         if (!call.get("after").isEmpty()) {
             var after = Long.parseLong(call.get("after"));
             return oldestFirst.stream()
@@ -175,7 +175,7 @@ final class MessageRoutes {
         return Long.parseLong(Json.text(message, "id"));
     }
 
-    private Room room(Call call) {
+    private Room room(RestCall call) {
         return world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
     }
 

@@ -11,11 +11,11 @@ import java.util.Optional;
 public final class Person {
     private final String id;
     private final World world;
-    private final Messages messages;
+    private final FakeMessages messages;
     private final Deliveries deliveries;
-    private final Interactions interactions;
+    private final FakeInteractions interactions;
 
-    Person(String id, World world, Messages messages, Deliveries deliveries, Interactions interactions) {
+    Person(String id, World world, FakeMessages messages, Deliveries deliveries, FakeInteractions interactions) {
         this.id = id;
         this.world = world;
         this.messages = messages;
@@ -163,7 +163,7 @@ public final class Person {
     }
 
     ObjectNode payload(int type, Room room, JsonNode data) {
-        var payload = Payloads.interaction(world, type, room, id);
+        var payload = GatewayPayloads.interaction(world, type, room, id);
         payload.set("data", data);
         return payload;
     }

@@ -17,11 +17,11 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
     private final Ledger ledger;
     private final Faults faults;
     private final Pace pace;
-    private final Interactions interactions;
+    private final FakeInteractions interactions;
     private final List<Route> routes;
     private final AtomicLong served = new AtomicLong();
 
-    RestApi(World world, Ledger ledger, Faults faults, Pace pace, Interactions interactions, List<Route> routes) {
+    RestApi(World world, Ledger ledger, Faults faults, Pace pace, FakeInteractions interactions, List<Route> routes) {
         this.world = world;
         this.ledger = ledger;
         this.faults = faults;
@@ -44,9 +44,9 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
     public ResponseDefinition transform(ServeEvent event) {
         served.incrementAndGet();
         var request = event.getRequest();
-        Call call;
+        RestCall call;
         try {
-            call = Call.of(request);
+            call = RestCall.of(request);
         } catch (IllegalArgumentException e) {
             ledger.add(request.getMethod() + " " + request.getUrl() + ": " + e.getMessage());
             return response(Answer.refused(400, 50_109, "The request body contains invalid JSON."), 0);
@@ -59,7 +59,7 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
         return routed(request, call, route.get());
     }
 
-    private ResponseDefinition routed(LoggedRequest request, Call call, Route route) {
+    private ResponseDefinition routed(LoggedRequest request, RestCall call, Route route) {
         var delay = faults.delayMillis(route.name());
         var fate = faults.fateOf(route.name());
         if (fate.isEmpty()) {
@@ -81,18 +81,18 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
         };
     }
 
-    private Answer stormed(Route route, Call call) {
+    private Answer stormed(Route route, RestCall call) {
         return pace.stormed(route, route.bucket(call), faults.slowDownSeconds(), faults.slowDownScope());
     }
 
     /// An answer to an interaction that Discord itself did not take is not late.
-    private void excuse(Call call) {
+    private void excuse(RestCall call) {
         if (call.at(0).equals("interactions")) {
             interactions.find(call.at(2)).ifPresent(Interaction::excuse);
         }
     }
 
-    private Answer answer(LoggedRequest request, Call call, Route route) {
+    private Answer answer(LoggedRequest request, RestCall call, Route route) {
         manners(request, route);
         if (!route.open()
                 && (faults.isRevoked() || !header(request, "Authorization").equals("Bot " + TOKEN))) {

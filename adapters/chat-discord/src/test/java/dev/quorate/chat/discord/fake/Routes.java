@@ -57,11 +57,12 @@ final class Routes {
                 free("DELETE", FOLLOWUPS + "/messages/{message}", webhooks::delete));
     }
 
-    private static Route route(String method, String path, Function<Call, Answer> handler, int limit, Duration window) {
+    private static Route route(
+            String method, String path, Function<RestCall, Answer> handler, int limit, Duration window) {
         return new Route(method, path, handler, limit, window, false);
     }
 
-    private static Route free(String method, String path, Function<Call, Answer> handler) {
+    private static Route free(String method, String path, Function<RestCall, Answer> handler) {
         return new Route(method, path, handler, 0, SECOND, true);
     }
 }

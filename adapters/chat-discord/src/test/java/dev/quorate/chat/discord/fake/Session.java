@@ -75,7 +75,7 @@ final class Session {
         socket.ifPresent(through -> {
             var event = events.get(number - 1);
             try {
-                through.send(Json.of("op", Gateway.DISPATCH, "t", event.type(), "s", number, "d", event.data())
+                through.send(Json.of("op", FakeGateway.DISPATCH, "t", event.type(), "s", number, "d", event.data())
                         .toString());
                 event.fate().sent();
             } catch (WebsocketNotConnectedException _) {

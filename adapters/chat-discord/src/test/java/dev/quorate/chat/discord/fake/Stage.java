@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 /// The guilds with their people, roles and channels, and how a spec changes them.
 public final class Stage {
     private final World world;
-    private final Messages messages;
+    private final FakeMessages messages;
     private final Deliveries deliveries;
     private final Threads threads;
 
-    Stage(World world, Messages messages, Deliveries deliveries, Threads threads) {
+    Stage(World world, FakeMessages messages, Deliveries deliveries, Threads threads) {
         this.world = world;
         this.messages = messages;
         this.deliveries = deliveries;

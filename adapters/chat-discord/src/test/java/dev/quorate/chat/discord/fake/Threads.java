@@ -13,16 +13,16 @@ final class Threads {
     private final World world;
     private final Ledger ledger;
     private final Deliveries deliveries;
-    private final Messages messages;
+    private final FakeMessages messages;
 
-    Threads(World world, Ledger ledger, Deliveries deliveries, Messages messages) {
+    Threads(World world, Ledger ledger, Deliveries deliveries, FakeMessages messages) {
         this.world = world;
         this.ledger = ledger;
         this.deliveries = deliveries;
         this.messages = messages;
     }
 
-    Answer fromMessage(Call call) {
+    Answer fromMessage(RestCall call) {
         var room = world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
         Rights.require(world, room, Permission.CREATE_PUBLIC_THREADS);
         var root = Optional.ofNullable(room.messages().get(call.at(3)))
@@ -114,14 +114,14 @@ final class Threads {
         thread.messages().put(Json.text(starter, "id"), starter);
     }
 
-    Answer join(Call call) {
+    Answer join(RestCall call) {
         var room = world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
         Rights.require(world, room);
         requireOpen("join", room);
         return Answer.none();
     }
 
-    Answer patch(Call call) {
+    Answer patch(RestCall call) {
         var room = world.findRoom(call.at(1)).orElseThrow(() -> Refused.unknown(10_003, "Channel"));
         if (!room.isThread()) {
             throw new Refused(403, 50_013, "Missing Permissions");

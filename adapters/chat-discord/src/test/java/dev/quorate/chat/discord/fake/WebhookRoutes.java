@@ -8,18 +8,18 @@ final class WebhookRoutes {
     private static final int MOST_ABROAD = 5;
 
     private final World world;
-    private final Interactions interactions;
+    private final FakeInteractions interactions;
     private final Ledger ledger;
     private final Answers answers;
 
-    WebhookRoutes(World world, Interactions interactions, Ledger ledger, Answers answers) {
+    WebhookRoutes(World world, FakeInteractions interactions, Ledger ledger, Answers answers) {
         this.world = world;
         this.interactions = interactions;
         this.ledger = ledger;
         this.answers = answers;
     }
 
-    Answer follow(Call call) {
+    Answer follow(RestCall call) {
         var interaction = interaction(call);
         var waiting = answers.find(interaction, interaction.original()).filter(WebhookRoutes::isLoading);
         if (waiting.isPresent()) {
@@ -34,24 +34,24 @@ final class WebhookRoutes {
         return Answer.ok(shown(answers.said("followup", interaction, call, call.body())));
     }
 
-    Answer edit(Call call) {
+    Answer edit(RestCall call) {
         var interaction = interaction(call);
         return Answer.ok(
                 shown(answers.edited("followup edit", interaction, message(interaction, call), call, call.body())));
     }
 
-    Answer get(Call call) {
+    Answer get(RestCall call) {
         var interaction = interaction(call);
         return Answer.ok(shown(message(interaction, call)));
     }
 
-    Answer delete(Call call) {
+    Answer delete(RestCall call) {
         var interaction = interaction(call);
         answers.remove(interaction, message(interaction, call));
         return Answer.none();
     }
 
-    private Interaction interaction(Call call) {
+    private Interaction interaction(RestCall call) {
         var found = interactions
                 .find(call.at(2))
                 .filter(_ -> call.at(1).equals(World.APP))
@@ -67,7 +67,7 @@ final class WebhookRoutes {
         return found;
     }
 
-    private ObjectNode message(Interaction interaction, Call call) {
+    private ObjectNode message(Interaction interaction, RestCall call) {
         var id = call.at(4).equals("@original") ? original(interaction) : call.at(4);
         return answers.find(interaction, id).orElseThrow(() -> Refused.unknown(10_008, "Message"));
     }

@@ -1,0 +1,48 @@
+package dev.quorate.chat.discord.inbound;
+
+import dev.quorate.chat.discord.api.Breaker;
+import dev.quorate.chat.discord.api.Rest;
+import dev.quorate.chat.discord.api.Tokens;
+import dev.quorate.core.command.Offer;
+import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.MessageHandler;
+import java.util.List;
+import java.util.Set;
+
+/// Makes the way from Discord to us.
+///
+/// - `guilds`: the ids of those that are served
+/// - `offers`: the commands that `/quorate` has
+public record DiscordListener(
+        Set<String> guilds,
+        List<Offer> offers,
+        Completion completion,
+        MessageHandler handler,
+        MessageIndex messageIndex,
+        Forms forms,
+        Tokens tokens,
+        Clock clock) {
+    public DiscordListener {
+        guilds = Set.copyOf(guilds);
+        offers = List.copyOf(offers);
+    }
+
+    /// Throws where Discord has no room for all commands.
+    public Gateway through(Gateway.Address address, Rest rest, Breaker breaker) {
+        var tree = new CommandTree(offers);
+        tree.data();
+        var answers = new Acknowledging(tokens);
+        return new Gateway(
+                address,
+                rest,
+                breaker,
+                new Reception(
+                        tree,
+                        guilds,
+                        new IncomingMessages(guilds, handler),
+                        new Interactions(tree, completion, guilds, handler, answers),
+                        new Clicks(messageIndex, forms, guilds, handler, answers, clock)),
+                clock);
+    }
+}

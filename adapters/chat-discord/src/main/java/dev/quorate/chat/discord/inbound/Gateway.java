@@ -1,0 +1,212 @@
+package dev.quorate.chat.discord.inbound;
+
+import com.neovisionaries.ws.client.WebSocketFactory;
+import dev.quorate.chat.discord.api.Breaker;
+import dev.quorate.chat.discord.api.Rest;
+import dev.quorate.chat.discord.api.SessionStarts;
+import dev.quorate.chat.discord.api.Token;
+import dev.quorate.core.delivery.Asked;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import net.dv8tion.jda.api.JDA;
+import net.dv8tion.jda.api.JDABuilder;
+import net.dv8tion.jda.api.entities.Message;
+import net.dv8tion.jda.api.events.GenericEvent;
+import net.dv8tion.jda.api.events.session.ReadyEvent;
+import net.dv8tion.jda.api.events.session.SessionDisconnectEvent;
+import net.dv8tion.jda.api.events.session.SessionRecreateEvent;
+import net.dv8tion.jda.api.events.session.SessionResumeEvent;
+import net.dv8tion.jda.api.events.session.ShutdownEvent;
+import net.dv8tion.jda.api.exceptions.InvalidTokenException;
+import net.dv8tion.jda.api.hooks.EventListener;
+import net.dv8tion.jda.api.requests.GatewayIntent;
+import net.dv8tion.jda.api.requests.RestConfig;
+import net.dv8tion.jda.api.utils.Compression;
+import net.dv8tion.jda.api.utils.cache.CacheFlag;
+import net.dv8tion.jda.api.utils.messages.MessageRequest;
+import okhttp3.OkHttpClient;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The way from Discord to us, kept up: JDA resumes and reconnects while it lives, and is built anew when it ended.
+/// It never gives up, except where Discord says that no waiting helps.
+public final class Gateway implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+    private static final Duration TO_CONNECT = Duration.ofSeconds(10);
+    private static final Duration TO_CLOSE = Duration.ofSeconds(3);
+    private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
+    private static final Duration SHORT_LIFE = Duration.ofSeconds(30);
+
+    /// Where Discord is, and as whom we go there.
+    ///
+    /// - `apiUrl`: the base of the REST API with its slash
+    /// - `gatewayUrl`: in place of Discord's own
+    public record Address(String apiUrl, Optional<String> gatewayUrl, Token token) {
+        private static final String OWN = "wss://gateway.discord.gg/";
+
+        String gateway() {
+            return gatewayUrl.orElse(OWN);
+        }
+    }
+
+    private final Address address;
+    private final Breaker breaker;
+    private final Sessions sessions;
+    private final EventListener reception;
+    private final Clock clock;
+    private final Retry patience;
+    private final Thread supervisor = Thread.ofVirtual().name("discord-gateway").unstarted(this::supervise);
+    private volatile ConnectionState reach = new ConnectionState.Connecting("not started");
+    private volatile boolean closed;
+
+    /// The code with which the latest JDA ended, once it did. Each has its own: one that could not log in ends, too,
+    /// and says so when the next may live already.
+    private BlockingQueue<Integer> end = new ArrayBlockingQueue<>(1);
+
+    Gateway(Address address, Rest rest, Breaker breaker, EventListener reception, Clock clock) {
+        this.address = address;
+        this.breaker = breaker;
+        this.reception = reception;
+        this.clock = clock;
+        sessions = new Sessions(address.gateway(), new IdentifyBudget(() -> SessionStarts.left(rest), clock), clock);
+        patience = new Retry("Discord", clock, now -> reach = now);
+    }
+
+    /// Returns at once: Discord may be away.
+    public void start() {
+        supervisor.start();
+    }
+
+    public ConnectionState reach() {
+        return reach;
+    }
+
+    /// A login that is under way cannot be broken off: it may come to its end later, and its session is ended then.
+    @Override
+    public void close() {
+        closed = true;
+        supervisor.interrupt();
+        try {
+            supervisor.join(TO_CLOSE.plusSeconds(1));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void end(JDA jda) {
+        jda.shutdown();
+        try {
+            if (!jda.awaitShutdown(TO_CLOSE.toMillis(), TimeUnit.MILLISECONDS)) {
+                jda.shutdownNow();
+            }
+        } catch (InterruptedException _) {
+            jda.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void supervise() {
+        try {
+            keepUp();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void keepUp() throws InterruptedException {
+        var tries = 0;
+        while (!closed) {
+            patience.pause(tries);
+            var since = clock.elapsed();
+            var session = patience.until(this::begun);
+            if (session.isEmpty()) {
+                return;
+            }
+            var code = awaitEnd(session.get());
+            var advice = GatewayAdvice.about(code);
+            if (advice.isPresent()) {
+                reach = new ConnectionState.Refused(advice.get());
+                LOG.error("Discord: {}", advice.get());
+                return;
+            }
+            reach = new ConnectionState.Connecting("the session ended with " + code);
+            LOG.warn("Discord ended the session with {}; beginning another", code);
+            var lived = clock.elapsed().minus(since);
+            tries = lived.compareTo(SHORT_LIFE) >= 0 ? 0 : tries + 1;
+        }
+    }
+
+    /// The code with which it ended. Whoever is closed answers nobody any more.
+    private int awaitEnd(JDA session) throws InterruptedException {
+        try {
+            if (closed) {
+                throw new InterruptedException("closed while logging in");
+            }
+            return end.take();
+        } catch (InterruptedException e) {
+            end(session);
+            throw e;
+        }
+    }
+
+    private Asked<JDA> begun() {
+        end = new ArrayBlockingQueue<>(1);
+        try {
+            return new Asked.Said<>(builder(end).build());
+        } catch (InvalidTokenException _) {
+            return new Asked.Denied<>(GatewayAdvice.BAD_TOKEN);
+        } catch (RuntimeException e) {
+            var cause = e.getCause() == null ? e : e.getCause();
+            return new Asked.Later<>(Duration.ZERO, String.valueOf(cause.getMessage()));
+        }
+    }
+
+    private JDABuilder builder(BlockingQueue<Integer> end) {
+        MessageRequest.setDefaultMentions(EnumSet.noneOf(Message.MentionType.class));
+        Message.suppressContentIntentWarning();
+        return JDABuilder.createLight(
+                        address.token().secret(),
+                        EnumSet.of(GatewayIntent.GUILD_MESSAGES, GatewayIntent.DIRECT_MESSAGES))
+                .setRestConfig(new RestConfig().setBaseUrl(address.apiUrl()))
+                .setHttpClientBuilder(new OkHttpClient.Builder().addInterceptor(breaker))
+                .setSessionController(sessions)
+                .setWebsocketFactory(new WebSocketFactory().setConnectionTimeout((int) TO_CONNECT.toMillis()))
+                .enableCache(CacheFlag.ROLE_TAGS)
+                .setRawEventsEnabled(true)
+                .setCompression(Compression.NONE)
+                .setEventPool(Executors.newVirtualThreadPerTaskExecutor(), true)
+                .setRequestTimeoutRetry(false)
+                .setMaxReconnectDelay((int) LONGEST_RETRY.toSeconds())
+                .setEnableShutdownHook(false)
+                .addEventListeners(reception, (EventListener) event -> happened(event, end));
+    }
+
+    private void happened(GenericEvent event, BlockingQueue<Integer> end) {
+        switch (event) {
+            case ReadyEvent _ -> connected("connected to the gateway");
+            case SessionRecreateEvent _ -> connected("connected to the gateway, with a new session");
+            case SessionResumeEvent _ -> connected("connected to the gateway, where it was left");
+            case SessionDisconnectEvent _ -> {
+                reach = new ConnectionState.Connecting("the connection was lost");
+                LOG.info("Discord: the connection was lost; connecting again");
+            }
+            case ShutdownEvent last -> {
+                var _ = end.offer(last.getCode());
+            }
+            default -> {}
+        }
+    }
+
+    private void connected(String text) {
+        reach = new ConnectionState.Ready(text);
+        LOG.info("Discord: {}", text);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.quorate.chat.discord.inbound;
+
+import dev.quorate.chat.discord.api.Spot;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
+import java.util.Optional;
+import java.util.Set;
+import net.dv8tion.jda.api.JDA;
+import net.dv8tion.jda.api.entities.Guild;
+import net.dv8tion.jda.api.entities.Message;
+import net.dv8tion.jda.api.entities.MessageType;
+import net.dv8tion.jda.api.entities.Role;
+import net.dv8tion.jda.api.entities.channel.middleman.GuildMessageChannel;
+import net.dv8tion.jda.api.utils.data.DataObject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Messages that people write to us. Of others Discord shows us no content, for we do not ask for the privilege to
+/// read along: a word that is meant for us mentions us, replies to us, or is a command. An edit is never heard.
+final class IncomingMessages {
+    private static final Logger LOG = LoggerFactory.getLogger(IncomingMessages.class);
+
+    private static final String NOT_SHOWN =
+            "I did nothing. You mentioned my role, and Discord does not show me what you"
+                    + " wrote there. Use `/quorate`, or mention me and not the role of my name.";
+
+    private final Set<String> guilds;
+    private final MessageHandler handler;
+
+    IncomingMessages(Set<String> guilds, MessageHandler handler) {
+        this.guilds = guilds;
+        this.handler = handler;
+    }
+
+    static People.Account account(String user) {
+        return new People.Account(Spot.CHAT, user);
+    }
+
+    void written(Message message) {
+        if (!isWrittenByAPerson(message) || message.getContentRaw().isBlank()) {
+            return;
+        }
+        var user = message.getAuthor().getId();
+        switch (Origin.of(message, guilds)) {
+            case Origin.Room room ->
+                manner(message).ifPresent(manner -> hear(message, room.of(message.getId(), user), manner));
+            case Origin.Direct(var channel) ->
+                hear(message, Spot.direct(channel, message.getId(), user), Manner.PRIVATE);
+            case Origin.Elsewhere _ -> {}
+        }
+    }
+
+    /// Two people means two people: no bot, webhook or news of Discord's is one.
+    private static boolean isWrittenByAPerson(Message message) {
+        var author = message.getAuthor();
+        var isWritten = message.getType() == MessageType.DEFAULT || message.getType() == MessageType.INLINE_REPLY;
+        return isWritten
+                && !author.isBot()
+                && !author.isSystem()
+                && !message.isWebhookMessage()
+                && message.getApplicationIdLong() == 0;
+    }
+
+    /// A reply to one of our messages is shown to us whether it is meant for us or not.
+    private static Optional<Manner> manner(Message message) {
+        var self = message.getJDA().getSelfUser();
+        if (mentions(message, self.getId()) || ownRole(message).isPresent()) {
+            return Optional.of(Manner.ADDRESSED);
+        }
+        return message.getMentions().isMentioned(self, Message.MentionType.USER)
+                ? Optional.of(Manner.OVERHEARD)
+                : Optional.empty();
+    }
+
+    /// A message as Discord sent it. Discord shows us no text of one that mentions our role alone; whoever wrote it
+    /// waits for an answer.
+    void hidden(JDA jda, DataObject message) {
+        if (message.getString("content", "").isBlank()
+                && !message.getObject("author").getBoolean("bot")) {
+            Optional.of(message.getString("guild_id", ""))
+                    .filter(guilds::contains)
+                    .map(jda::getGuildById)
+                    .filter(guild -> mentionsOwnRole(guild, message))
+                    .map(guild -> guild.getChannelById(GuildMessageChannel.class, message.getString("channel_id")))
+                    .ifPresent(channel -> channel.sendMessage(NOT_SHOWN)
+                            .setMessageReference(message.getString("id"))
+                            .queue());
+        }
+    }
+
+    private static boolean mentionsOwnRole(Guild guild, DataObject message) {
+        var role = guild.getBotRole();
+        return role != null && message.getArray("mention_roles").toList().contains(role.getId());
+    }
+
+    /// The role that Discord made for the bot, if it is mentioned. It has the bot's name, and people pick it in
+    /// place of the bot.
+    private static Optional<String> ownRole(Message message) {
+        return Optional.of(message)
+                .filter(Message::isFromGuild)
+                .map(said -> said.getGuild().getBotRole())
+                .filter(role -> message.getMentions().isMentioned(role, Message.MentionType.ROLE))
+                .map(Role::getId);
+    }
+
+    private static boolean mentions(Message message, String self) {
+        var content = message.getContentRaw();
+        return content.contains("<@" + self + ">") || content.contains("<@!" + self + ">");
+    }
+
+    private void hear(Message message, Spot spot, Manner manner) {
+        var content = message.getContentRaw();
+        var said = ownRole(message)
+                .map(role -> content.replace("<@&" + role + ">", " "))
+                .orElse(content);
+        var text = Speech.typed(said, message.getJDA().getSelfUser().getId());
+        var delivery = Optional.of("msg/" + message.getId());
+        try {
+            handler.hear(new Incoming(account(spot.user()), spot.place(), text, manner, delivery));
+        } catch (RuntimeException e) {
+            LOG.error("A message of Discord could not be kept", e);
+            notKept(message);
+        }
+    }
+
+    /// Straight to Discord, for what is told otherwise is written down first. Discord does not deliver a message again.
+    private static void notKept(Message message) {
+        message.reply(Interactions.NOT_KEPT).mentionRepliedUser(false).queue();
+    }
+}

@@ -1,0 +1,173 @@
+package dev.quorate.chat.discord.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.fake.FakeDiscord;
+import dev.quorate.chat.discord.fake.Person;
+import dev.quorate.chat.discord.fake.Waiting;
+import dev.quorate.chat.discord.fake.WallClock;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.rehearsal.SettableClock;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The way from Discord to us when it breaks.
+final class GatewayTest {
+    private static final String ROOM = "1100000000000000001";
+    private static final Duration A_WHILE = Duration.ofSeconds(40);
+
+    private FakeDiscord discord;
+    private Listener listener;
+    private Gateway gateway;
+    private Person alice;
+
+    @BeforeEach
+    void make() throws InterruptedException {
+        discord = FakeDiscord.start(new WallClock());
+        discord.channel(ROOM);
+        alice = discord.person("1000000000000000001");
+        listener = new Listener();
+        gateway = listener.gateway(discord, new WallClock());
+    }
+
+    @AfterEach
+    void end() {
+        gateway.close();
+        listener.close();
+        discord.close();
+    }
+
+    @Test
+    void a_connection_that_breaks_or_is_replaced_is_resumed_and_misses_nothing() {
+        start();
+        discord.cutSockets();
+        alice.mentions(ROOM, "health");
+        awaitHeard(1);
+        discord.reconnect();
+        Waiting.until("the second resume", A_WHILE, () -> discord.resumes() == 2);
+        alice.mentions(ROOM, "members");
+        awaitHeard(2);
+        discord.invalidateSessions(true);
+        Waiting.until("the third resume", A_WHILE, () -> discord.resumes() == 3);
+        alice.mentions(ROOM, "status");
+        awaitHeard(3);
+
+        assertThat(listener.texts()).containsExactlyInAnyOrder("health", "members", "status");
+        assertThat(discord.identifies()).isEqualTo(1);
+        assertThat(discord.violations()).isEmpty();
+        assertThat(gateway.reach()).isInstanceOf(ConnectionState.Ready.class);
+    }
+
+    @Test
+    void a_session_that_is_invalid_is_begun_anew_not_before_discord_takes_it() {
+        start();
+        discord.invalidateSessions(false);
+        Waiting.until("another session", A_WHILE, () -> discord.identifies() == 2 && discord.connections() == 1);
+        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
+        alice.mentions(ROOM, "health");
+
+        awaitHeard(1);
+        assertThat(discord.violations()).isEmpty();
+    }
+
+    @Test
+    void a_discord_that_is_away_at_the_start_is_waited_for() {
+        discord.faults().outage(true);
+        gateway.start();
+        Waiting.until("a try", A_WHILE, () -> discord.calls() > 0);
+        assertThat(gateway.reach()).isInstanceOf(ConnectionState.Connecting.class);
+        discord.faults().outage(false);
+        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
+        assertThat(discord.violations()).isEmpty();
+    }
+
+    /// JDA tells the end of a login that failed as it tells the end of a session. The clock makes no pauses, so a
+    /// second session would begin at once.
+    @Test
+    void a_login_that_failed_does_not_end_the_session_that_came_of_the_next() {
+        gateway = listener.gateway(discord, new SettableClock(new WallClock().now()));
+        var begun = gateway.reach();
+        discord.faults().outage(true);
+        gateway.start();
+        Waiting.until("a login that failed", A_WHILE, () -> !gateway.reach().equals(begun));
+        discord.faults().outage(false);
+        Waiting.until(
+                "the commands",
+                A_WHILE,
+                () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+        discord.faults().revokeToken(true);
+        discord.cutSockets();
+        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
+
+        assertThat(discord.identifies()).isEqualTo(1);
+    }
+
+    @Test
+    void an_outage_in_between_ends_in_a_resume() {
+        start();
+        discord.faults().outage(true);
+        discord.cutSockets();
+        Waiting.until("the loss", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Connecting);
+        discord.faults().outage(false);
+        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
+        assertThat(discord.identifies()).isEqualTo(1);
+        assertThat(discord.resumes()).isEqualTo(1);
+    }
+
+    @Test
+    void a_token_that_is_not_good_is_said_once_with_what_to_do_and_not_tried_again() {
+        gateway = listener.gateway(discord, new WallClock(), new Token("another.token.altogether"));
+        gateway.start();
+        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
+        var calls = discord.calls();
+
+        assertThat(gateway.reach().text()).contains("token-file").contains("developer portal");
+        gateway.close();
+        assertThat(discord.calls()).isEqualTo(calls).isLessThanOrEqualTo(2);
+        assertThat(discord.identifies()).isZero();
+    }
+
+    @Test
+    void a_token_that_is_taken_away_in_between_is_said_too() {
+        start();
+        discord.faults().revokeToken(true);
+        discord.cutSockets();
+        Waiting.until("the refusal", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Refused);
+        assertThat(gateway.reach().text()).contains("token-file");
+    }
+
+    @Test
+    void no_session_is_begun_when_discord_has_none_left() {
+        discord.identifiesLeft(0);
+        gateway.start();
+        Waiting.until("the question", A_WHILE, () -> discord.calls() >= 2);
+        gateway.close();
+        assertThat(discord.identifies()).isZero();
+        assertThat(discord.violations()).isEmpty();
+    }
+
+    /// Who lost the lease while logging in stayed connected, and answered people beside the bot that had it.
+    @Test
+    void who_is_closed_while_logging_in_begins_no_session() {
+        discord.faults().only("GET users/@me");
+        discord.faults().slowAnswers(Duration.ofSeconds(6));
+        gateway.start();
+        Waiting.until("a login", A_WHILE, () -> discord.calls() > 0);
+        gateway.close();
+        assertThatThrownBy(() -> Waiting.until("a session", Duration.ofSeconds(6), () -> discord.identifies() > 0))
+                .isInstanceOf(AssertionError.class);
+    }
+
+    private void start() {
+        gateway.start();
+        Waiting.until("readiness", A_WHILE, () -> gateway.reach() instanceof ConnectionState.Ready);
+    }
+
+    private void awaitHeard(int count) {
+        Waiting.until("something heard", A_WHILE, () -> listener.heard().size() >= count);
+    }
+}
