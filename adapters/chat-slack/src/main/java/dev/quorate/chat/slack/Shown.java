@@ -3,8 +3,8 @@ package dev.quorate.chat.slack;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.api.Spot;
 import dev.quorate.chat.slack.cards.CardMessage;
-import dev.quorate.chat.slack.hearing.Aside;
-import dev.quorate.chat.slack.hearing.Modals;
+import dev.quorate.chat.slack.inbound.Aside;
+import dev.quorate.chat.slack.inbound.ModalForms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.notice.Card;
@@ -21,7 +21,7 @@ import java.util.function.Function;
 /// nothing to see.
 ///
 /// - `via`: the endpoint that the listed commands of a run point at
-record Shown(Store store, Clock clock, Function<Progress, Url> via, Runnable collect) implements Modals, Aside {
+record Shown(Store store, Clock clock, Function<Progress, Url> via, Runnable collect) implements ModalForms, Aside {
     @Override
     public View denial(String digest) {
         return dev.quorate.chat.slack.cards.Modals.denial(

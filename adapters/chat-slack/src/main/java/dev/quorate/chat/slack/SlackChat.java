@@ -6,8 +6,8 @@ import dev.quorate.chat.slack.api.Spot;
 import dev.quorate.chat.slack.api.WebApi;
 import dev.quorate.chat.slack.cards.BlockRendering;
 import dev.quorate.chat.slack.cards.Message;
-import dev.quorate.chat.slack.hearing.Hearing;
-import dev.quorate.chat.slack.hearing.Way;
+import dev.quorate.chat.slack.inbound.SlackListener;
+import dev.quorate.chat.slack.inbound.Way;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.ConnectionState;
@@ -68,7 +68,7 @@ public final class SlackChat implements ChatPort.Mailed, AutoCloseable {
     /// `start`.
     public synchronized void listen(MessageHandler handler) {
         var shown = new Shown(store, clock, via, this::collect);
-        var hearing = new Hearing(
+        var hearing = new SlackListener(
                 api.sdk(),
                 settings.botToken().secret(),
                 handler,

@@ -61,15 +61,16 @@ public final class Directory {
     public Optional<Refusal> doubt(People.Account account, Place place) {
         var channel = Spot.channel(place);
         if (channel.isEmpty() || !account.chat().equals(Spot.CHAT)) {
-            return Optional.of(Doubts.notSaidHere());
+            return Optional.of(AccountEligibility.notSaidHere());
         }
         try {
             var home = looked(homes, "", this::home);
             var user = looked(users, account.id(), () -> user(account.id()));
             var room = looked(rooms, channel.get(), () -> room(channel.get()));
-            return Doubts.about(user, account.id(), home).or(() -> Doubts.about(room, channel.get(), home));
+            return AccountEligibility.about(user, account.id(), home)
+                    .or(() -> AccountEligibility.about(room, channel.get(), home));
         } catch (Unanswered e) {
-            return Optional.of(Doubts.notLookedUp(e.why));
+            return Optional.of(AccountEligibility.notLookedUp(e.why));
         }
     }
 
@@ -77,13 +78,13 @@ public final class Directory {
     /// there.
     public Optional<Refusal> doubtAsker(People.Account account, Place place) {
         if (Spot.channel(place).isEmpty() || !account.chat().equals(Spot.CHAT)) {
-            return Optional.of(Doubts.notSaidHere());
+            return Optional.of(AccountEligibility.notSaidHere());
         }
         try {
             var home = looked(homes, "", this::home);
-            return Doubts.about(looked(users, account.id(), () -> user(account.id())), account.id(), home);
+            return AccountEligibility.about(looked(users, account.id(), () -> user(account.id())), account.id(), home);
         } catch (Unanswered e) {
-            return Optional.of(Doubts.notLookedUp(e.why));
+            return Optional.of(AccountEligibility.notLookedUp(e.why));
         }
     }
 
@@ -99,9 +100,9 @@ public final class Directory {
     private Optional<Refusal> doubt(String channel) {
         try {
             var home = looked(homes, "", this::home);
-            return Doubts.about(looked(rooms, channel, () -> room(channel)), channel, home);
+            return AccountEligibility.about(looked(rooms, channel, () -> room(channel)), channel, home);
         } catch (Unanswered e) {
-            return Optional.of(Doubts.notLookedUp(e.why));
+            return Optional.of(AccountEligibility.notLookedUp(e.why));
         }
     }
 

@@ -127,7 +127,7 @@ public final class Examination {
                         "room " + channel,
                         token -> methods.conversationsInfo(
                                 request -> request.token(token).channel(channel)))
-                .ifPresent(answer -> Doubts.about(answer.getChannel(), channel, home)
+                .ifPresent(answer -> AccountEligibility.about(answer.getChannel(), channel, home)
                         .ifPresentOrElse(
                                 doubt -> bad("room " + channel + ": " + doubt.why(), doubt.instead()),
                                 () -> good("room " + channel + ": I am in #"

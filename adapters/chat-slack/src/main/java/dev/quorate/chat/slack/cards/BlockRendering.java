@@ -46,7 +46,7 @@ public final class BlockRendering implements Rendering<Message> {
                     Notice.HostSpill _,
                     Notice.HealthSeen _,
                     Notice.Answered _,
-                    Notice.Broken _ -> Paper.rendered(Told.of(notice, Room.SHEET));
+                    Notice.Broken _ -> Paper.rendered(Told.of(notice, MessageLimits.SHEET));
         };
     }
 
@@ -61,17 +61,17 @@ public final class BlockRendering implements Rendering<Message> {
 
     @Override
     public Message tail(Notice.HostLines about, List<String> last, long total) {
-        return Paper.message(HostOutput.live(about, last, total, Room.SHEET));
+        return Paper.message(HostOutput.live(about, last, total, MessageLimits.SHEET));
     }
 
     @Override
     public Message excerpt(Notice.HostLines about, List<String> some, long total) {
-        return Paper.message(HostOutput.excerpt(about, some, total, Room.SHEET));
+        return Paper.message(HostOutput.excerpt(about, some, total, MessageLimits.SHEET));
     }
 
     @Override
     public Rendered<Message> late(List<HostJournal> journals) {
-        return Paper.rendered(LateOutput.of(journals, Room.SHEET));
+        return Paper.rendered(LateOutput.of(journals, MessageLimits.SHEET));
     }
 
     @Override

@@ -62,6 +62,6 @@ public final class CardMessage {
 
     private static StepLines steps(Card card) {
         var taken = FURNITURE + Line.characters(PlanFacts.of(card)) + Line.characters(PlanFacts.soFar(card));
-        return StepLines.of(card, Room.MESSAGE - taken, Room.BLOCK - 1);
+        return StepLines.of(card, MessageLimits.MESSAGE - taken, MessageLimits.BLOCK - 1);
     }
 }

@@ -23,9 +23,9 @@ public final class FullPlan {
     /// thread before the modal is opened.
     public static boolean fitsModal(Card card) {
         var lines = WholePlan.lines(card);
-        return Line.characters(lines) <= Room.MODAL
-                && lines.stream().mapToInt(line -> bytes(line.plain())).sum() <= Room.MODAL_BYTES
-                && lines.stream().allMatch(line -> line.length() < Room.BLOCK - 1);
+        return Line.characters(lines) <= MessageLimits.MODAL
+                && lines.stream().mapToInt(line -> bytes(line.plain())).sum() <= MessageLimits.MODAL_BYTES
+                && lines.stream().allMatch(line -> line.length() < MessageLimits.BLOCK - 1);
     }
 
     /// As JSON at worst: signs that HTML knows are written as six letters, others as up to three bytes.

@@ -22,7 +22,7 @@ final class Paper {
 
     static HeaderBlock header(String text) {
         return HeaderBlock.builder()
-                .text(words(Inert.cut(Inert.plain(text), Room.HEADER)))
+                .text(words(Inert.cut(Inert.plain(text), MessageLimits.HEADER)))
                 .build();
     }
 
@@ -85,8 +85,8 @@ final class Paper {
         var text = new StringBuilder();
         for (var line : lines) {
             var more = Mrkdwn.inert(line.plain());
-            if (text.length() + more.length() + 1 > Room.TEXT - 40) {
-                return text.isEmpty() ? Inert.cut(more, Room.TEXT - 40) : text + "\n(more in the message)";
+            if (text.length() + more.length() + 1 > MessageLimits.TEXT - 40) {
+                return text.isEmpty() ? Inert.cut(more, MessageLimits.TEXT - 40) : text + "\n(more in the message)";
             }
             text.append(text.isEmpty() ? "" : "\n").append(more);
         }
@@ -96,13 +96,13 @@ final class Paper {
     private static List<List<Line>> pages(List<Line> lines) {
         var pages = new ArrayList<List<Line>>();
         var page = new ArrayList<Line>();
-        var room = Room.BLOCK;
+        var room = MessageLimits.BLOCK;
         for (var whole : lines) {
-            var line = whole.within(Room.BLOCK - 1);
+            var line = whole.within(MessageLimits.BLOCK - 1);
             if (line.length() + 1 > room) {
                 pages.add(List.copyOf(page));
                 page.clear();
-                room = Room.BLOCK;
+                room = MessageLimits.BLOCK;
             }
             page.add(line);
             room -= line.length() + 1;

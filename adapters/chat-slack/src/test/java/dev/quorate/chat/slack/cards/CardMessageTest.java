@@ -27,8 +27,8 @@ final class CardMessageTest {
         return cards().entrySet().stream()
                 .map(card -> DynamicTest.dynamicTest(card.getKey(), () -> {
                     var message = CardMessage.of(card.getValue());
-                    Json.isWithinLimits(message);
-                    Json.matches("card-" + card.getKey(), Json.of(message));
+                    RenderedJson.isWithinLimits(message);
+                    RenderedJson.matches("card-" + card.getKey(), RenderedJson.of(message));
                 }));
     }
 
@@ -131,7 +131,7 @@ final class CardMessageTest {
     void a_plan_that_does_not_fit_says_how_much_is_missing_and_is_approved_after_reading_only() {
         var card = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
         var message = CardMessage.of(card);
-        Json.isWithinLimits(message);
+        RenderedJson.isWithinLimits(message);
         assertThat(actions(card)).startsWith("approve-after-reading").doesNotContain("approve");
         assertThat(read(message)).containsPattern("\\d+ steps \\(1 without a way back\\) are not shown here");
     }
@@ -141,7 +141,7 @@ final class CardMessageTest {
         for (var steps = 1; steps <= 120; steps++) {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
             var message = CardMessage.of(card);
-            Json.isWithinLimits(message);
+            RenderedJson.isWithinLimits(message);
             var last = read(message).contains((steps + 1) + ". Remove member");
             assertThat(last).as("%s steps", steps).isEqualTo(CardMessage.showsAll(card));
             assertThat(actions(card).getFirst()).isEqualTo(last ? "approve-in-words" : "approve-after-reading");
@@ -202,7 +202,7 @@ final class CardMessageTest {
     }
 
     private static String header(String name) {
-        return Json.of(message(name))
+        return RenderedJson.of(message(name))
                 .getAsJsonArray("blocks")
                 .get(0)
                 .getAsJsonObject()
@@ -226,7 +226,7 @@ final class CardMessageTest {
     }
 
     private static List<JsonObject> buttons(Card card) {
-        return Json.of(CardMessage.of(card)).getAsJsonArray("blocks").asList().stream()
+        return RenderedJson.of(CardMessage.of(card)).getAsJsonArray("blocks").asList().stream()
                 .map(JsonElement::getAsJsonObject)
                 .filter(block -> block.get("type").getAsString().equals("actions"))
                 .flatMap(block -> block.getAsJsonArray("elements").asList().stream())
@@ -237,7 +237,7 @@ final class CardMessageTest {
     /// All text of the blocks, one piece after the other.
     static String read(Message message) {
         var pieces = new ArrayList<String>();
-        collect(Json.of(message).get("blocks"), pieces);
+        collect(RenderedJson.of(message).get("blocks"), pieces);
         return String.join("", pieces);
     }
 

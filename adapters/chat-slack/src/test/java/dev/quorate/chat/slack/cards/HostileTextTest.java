@@ -34,8 +34,8 @@ final class HostileTextTest extends RenderingContract<Message> {
 
     @Override
     protected void isHarmless(Message message) {
-        assertThat(Oracle.alive(Json.of(message))).isEmpty();
-        Json.isWithinLimits(message);
+        assertThat(Oracle.alive(RenderedJson.of(message))).isEmpty();
+        RenderedJson.isWithinLimits(message);
     }
 
     @Test
@@ -44,8 +44,8 @@ final class HostileTextTest extends RenderingContract<Message> {
         for (var round = 0; round < FORMS; round++) {
             var card = card(hostile, RunState.WAITING);
             for (var view : List.of(Modals.approval(card, "C1 1.0"), Modals.denial(card, "C1 1.0"))) {
-                Json.isWithinLimits(view);
-                assertThat(Oracle.alive(Json.of(view))).isEmpty();
+                RenderedJson.isWithinLimits(view);
+                assertThat(Oracle.alive(RenderedJson.of(view))).isEmpty();
             }
         }
     }
@@ -59,7 +59,7 @@ final class HostileTextTest extends RenderingContract<Message> {
 
     @Test
     void the_oracle_finds_what_is_alive() {
-        var message = Json.of(CardMessage.of(Scenes.waiting(Scenes.replace(), Scenes.ONE)));
+        var message = RenderedJson.of(CardMessage.of(Scenes.waiting(Scenes.replace(), Scenes.ONE)));
         assertThat(Oracle.alive(message)).isEmpty();
         for (var live : List.of("<!here>", "@channel", "http://a.b", "\u202e", "\u200b", "\u001b[1m", "`x`")) {
             message.addProperty("text", live);

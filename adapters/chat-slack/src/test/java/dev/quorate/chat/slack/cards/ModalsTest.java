@@ -15,8 +15,8 @@ final class ModalsTest {
     @Test
     void a_denial_wants_a_reason() {
         var view = Modals.denial(Scenes.waiting(Scenes.replace(), Scenes.ONE), "C1 1.0");
-        Json.isWithinLimits(view);
-        Json.matches("modal-deny", Json.of(view));
+        RenderedJson.isWithinLimits(view);
+        RenderedJson.matches("modal-deny", RenderedJson.of(view));
         assertThat(inputs(view)).containsExactly("reason");
         assertThat(view.getPrivateMetadata()).isEqualTo("C1 1.0");
     }
@@ -24,8 +24,8 @@ final class ModalsTest {
     @Test
     void a_disaster_is_approved_with_a_reason_and_the_name_of_the_cluster() {
         var view = Modals.approval(Scenes.waiting(Scenes.disaster(), Scenes.TWO), "C1 1.0");
-        Json.isWithinLimits(view);
-        Json.matches("modal-approve-disaster", Json.of(view));
+        RenderedJson.isWithinLimits(view);
+        RenderedJson.matches("modal-approve-disaster", RenderedJson.of(view));
         assertThat(inputs(view)).containsExactly("reason", "cluster");
     }
 
@@ -33,7 +33,7 @@ final class ModalsTest {
     void a_plan_that_the_card_could_not_show_stands_whole_in_the_modal() {
         var card = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
         var view = Modals.approval(card, "C1 1.0");
-        Json.isWithinLimits(view);
+        RenderedJson.isWithinLimits(view);
         assertThat(FullPlan.fitsModal(card)).isTrue();
         var shown = CardMessageTest.read(new Message("", view.getBlocks()));
         CardText.full(card).lines().forEach(line -> assertThat(shown).contains(line));
@@ -44,7 +44,7 @@ final class ModalsTest {
     void a_plan_that_no_modal_holds_is_named_with_its_checksum() {
         var card = Scenes.waiting(Scenes.ofMany(400), Scenes.ONE);
         var view = Modals.approval(card, "C1 1.0");
-        Json.isWithinLimits(view);
+        RenderedJson.isWithinLimits(view);
         assertThat(FullPlan.fitsModal(card)).isFalse();
         var document = WholePlan.document(card);
         assertThat(CardMessageTest.read(new Message("", view.getBlocks())))
@@ -52,7 +52,7 @@ final class ModalsTest {
     }
 
     private static List<String> inputs(View view) {
-        return Json.of(view).getAsJsonArray("blocks").asList().stream()
+        return RenderedJson.of(view).getAsJsonArray("blocks").asList().stream()
                 .map(JsonElement::getAsJsonObject)
                 .filter(block -> block.get("type").getAsString().equals("input"))
                 .map((JsonObject block) -> block.get("block_id").getAsString())

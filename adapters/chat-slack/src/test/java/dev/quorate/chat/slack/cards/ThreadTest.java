@@ -27,10 +27,10 @@ final class ThreadTest {
         var lines = new JsonArray();
         notices().forEach(notice -> {
             var message = RENDERING.line(notice).message();
-            Json.isWithinLimits(message);
-            lines.add(Json.of(message));
+            RenderedJson.isWithinLimits(message);
+            lines.add(RenderedJson.of(message));
         });
-        Json.matches("thread", lines);
+        RenderedJson.matches("thread", lines);
     }
 
     @Test
@@ -45,8 +45,8 @@ final class ThreadTest {
     void a_preview_has_no_buttons_and_the_whole_plan_as_a_file() {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
         var rendered = RENDERING.line(new Notice.PlanPreviewed(card));
-        Json.isWithinLimits(rendered.message());
-        assertThat(Json.of(rendered.message()).toString()).doesNotContain("\"actions\"");
+        RenderedJson.isWithinLimits(rendered.message());
+        assertThat(RenderedJson.of(rendered.message()).toString()).doesNotContain("\"actions\"");
         assertThat(rendered.file()).contains(WholePlan.document(card));
         assertThat(WholePlan.document(card).text())
                 .contains(
@@ -59,7 +59,7 @@ final class ThreadTest {
         var text = String.join(
                 "\n", IntStream.range(0, 900).mapToObj(at -> "line " + at).toList());
         var rendered = RENDERING.line(new Notice.Answered(text));
-        Json.isWithinLimits(rendered.message());
+        RenderedJson.isWithinLimits(rendered.message());
         assertThat(rendered.file().map(Document::text)).contains(text + "\n");
     }
 
@@ -67,9 +67,9 @@ final class ThreadTest {
     void only_member_ids_are_mentioned() {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
         var call = Calls.approvers(card, List.of("U024BE7LH", "W02", "!here", "S1", "U1|x"));
-        Json.isWithinLimits(call);
+        RenderedJson.isWithinLimits(call);
         assertThat(call.text()).contains("<@U024BE7LH> <@W02>").doesNotContain("here>", "<@S1", "|x");
-        assertThat(Json.of(call).get("blocks").toString())
+        assertThat(RenderedJson.of(call).get("blocks").toString())
                 .contains("\"user_id\":\"U024BE7LH\"", "\"user_id\":\"W02\"")
                 .doesNotContain("S1");
         assertThat(Calls.reminder(card, List.of("U1")).text()).contains("Half of the time is gone", "<@U1>");
@@ -80,8 +80,8 @@ final class ThreadTest {
     void the_live_tail_shows_the_last_lines_and_counts_the_others() {
         var lines = lines(40);
         var live = RENDERING.tail(Scenes.about(8), lines, 412);
-        Json.isWithinLimits(live);
-        Json.matches("tail-live", Json.of(live));
+        RenderedJson.isWithinLimits(live);
+        RenderedJson.matches("tail-live", RenderedJson.of(live));
         assertThat(CardMessageTest.read(live))
                 .contains("the last 15 of 412 lines", "| line 40")
                 .doesNotContain("| line 25\n");
@@ -90,7 +90,7 @@ final class ThreadTest {
     @Test
     void an_excerpt_has_head_and_tail_and_the_file_has_everything() {
         var excerpt = excerpt(Scenes.about(8), lines(412));
-        Json.isWithinLimits(excerpt.message());
+        RenderedJson.isWithinLimits(excerpt.message());
         assertThat(CardMessageTest.read(excerpt.message()))
                 .contains("| line 8\n... 392 lines omitted, see file\n| line 401")
                 .endsWith("| line 412");
@@ -136,6 +136,6 @@ final class ThreadTest {
     }
 
     private static Rendered<Message> excerpt(Notice.HostLines about, List<String> all) {
-        return Paper.rendered(HostOutput.excerpt(about, all, Room.SHEET));
+        return Paper.rendered(HostOutput.excerpt(about, all, MessageLimits.SHEET));
     }
 }

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 public final class FakeSlack implements AutoCloseable {
     public static final String TEAM = Workspace.TEAM;
     public static final String BOT_USER = Workspace.BOT_USER;
-    public static final String APP_TOKEN = WebApi.APP_TOKEN;
-    public static final String BOT_TOKEN = WebApi.BOT_TOKEN;
+    public static final String APP_TOKEN = FakeWebApi.APP_TOKEN;
+    public static final String BOT_TOKEN = FakeWebApi.BOT_TOKEN;
 
     private final Clock clock;
     private final Ledger ledger = new Ledger();
@@ -33,7 +33,7 @@ public final class FakeSlack implements AutoCloseable {
     private final Workspace workspace;
     private final Deliveries deliveries;
     private final Sockets sockets;
-    private final WebApi api;
+    private final FakeWebApi api;
     private final WireMockServer http;
     private Optional<HttpPush> push = Optional.empty();
     private volatile boolean echoes = true;
@@ -43,7 +43,7 @@ public final class FakeSlack implements AutoCloseable {
         workspace = new Workspace(clock);
         deliveries = new Deliveries(ledger, faults);
         sockets = new Sockets(deliveries, ledger, faults);
-        api = new WebApi(workspace, ledger, faults, new Pace(clock, ledger), echo(), sockets);
+        api = new FakeWebApi(workspace, ledger, faults, new Pace(clock, ledger), echo(), sockets);
         http = new WireMockServer(wireMockConfig()
                 .bindAddress("127.0.0.1")
                 .dynamicPort()

@@ -1,0 +1,148 @@
+package dev.quorate.chat.slack.inbound;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Each request of Slack: signature first, over the bytes as they came, then its content. 200 says that what
+/// was said is durable; anything else makes Slack send it again, which is heard like the first time.
+///
+/// Anybody can send something here, and only its last byte tells whether Slack signed it. Until then it may cost next
+/// to no memory.
+final class Requests extends Handler.Abstract {
+    private static final Logger LOG = LoggerFactory.getLogger(Requests.class);
+    private static final int LONGEST = 1024 * 1024;
+
+    /// Nearly all that Slack sends is shorter. What is longer needs one of a few places.
+    private static final int SMALL = 64 * 1024;
+
+    private static final int LARGE_AT_ONCE = 8;
+    private static final Set<String> PATHS = Set.of("/slack/events", "/slack/interactions", "/slack/commands");
+
+    private final Signature signature;
+    private final Semaphore places = new Semaphore(LARGE_AT_ONCE);
+    private volatile Optional<Intake> intake = Optional.empty();
+
+    Requests(Signature signature) {
+        this.signature = signature;
+    }
+
+    /// From now on requests are heard.
+    void open(Intake into) {
+        intake = Optional.of(into);
+    }
+
+    /// What is turned away is read to its end all the same: a connection that is closed over bytes nobody read is
+    /// reset, and the answer is lost.
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        try (var in = Content.Source.asInputStream(request)) {
+            if (!PATHS.contains(Request.getPathInContext(request))) {
+                turnedAway(in, 404, response, callback);
+            } else if (!request.getMethod().equals("POST")) {
+                turnedAway(in, 405, response, callback);
+            } else if (!signature.mayBeGood(stamp(request), sign(request))) {
+                turnedAway(in, unsigned(), response, callback);
+            } else {
+                posted(request, in, response, callback);
+            }
+        }
+        return true;
+    }
+
+    private void posted(Request request, InputStream in, Response response, Callback callback) throws IOException {
+        var begin = in.readNBytes(SMALL);
+        if (begin.length < SMALL) {
+            whole(request, begin, response, callback);
+        } else if (places.tryAcquire()) {
+            try {
+                var body = new SequenceInputStream(new ByteArrayInputStream(begin), in).readNBytes(LONGEST + 1);
+                in.transferTo(OutputStream.nullOutputStream());
+                whole(request, body, response, callback);
+            } finally {
+                places.release();
+            }
+        } else {
+            LOG.warn("A long request was told to come again, for {} others are still arriving", LARGE_AT_ONCE);
+            turnedAway(in, 503, response, callback);
+        }
+    }
+
+    private void whole(Request request, byte[] body, Response response, Callback callback) {
+        if (body.length > LONGEST) {
+            answer(response, 413, callback);
+        } else if (!signature.isGood(stamp(request), sign(request), body)) {
+            answer(response, unsigned(), callback);
+        } else if (intake.isEmpty()) {
+            answer(response, 503, callback);
+        } else {
+            heard(intake.get(), new String(body, StandardCharsets.UTF_8), headers(request), response, callback);
+        }
+    }
+
+    private static @Nullable String stamp(Request request) {
+        return request.getHeaders().get("X-Slack-Request-Timestamp");
+    }
+
+    private static @Nullable String sign(Request request) {
+        return request.getHeaders().get("X-Slack-Signature");
+    }
+
+    private static int unsigned() {
+        LOG.warn("A request was not signed by Slack, or too old or too new; compare the clock of this machine");
+        return 401;
+    }
+
+    private static void heard(
+            Intake intake, String body, Map<String, List<String>> headers, Response response, Callback callback) {
+        try {
+            var answer = intake.body(body, headers);
+            response.setStatus(answer.getStatusCode());
+            var text = answer.getBody() == null ? "" : answer.getBody();
+            if (!text.isEmpty()) {
+                response.getHeaders().put(HttpHeader.CONTENT_TYPE, answer.getContentType());
+            }
+            Content.Sink.write(response, true, text, callback);
+        } catch (Exception e) {
+            LOG.error("A delivery of Slack could not be kept", e);
+            answer(response, 500, callback);
+        }
+    }
+
+    private static Map<String, List<String>> headers(Request request) {
+        var all = new HashMap<String, List<String>>();
+        request.getHeaders()
+                .forEach(field ->
+                        all.put(field.getName(), List.of(field.getValueList().toArray(String[]::new))));
+        return all;
+    }
+
+    private static void turnedAway(InputStream in, int status, Response response, Callback callback)
+            throws IOException {
+        in.transferTo(OutputStream.nullOutputStream());
+        answer(response, status, callback);
+    }
+
+    private static void answer(Response response, int status, Callback callback) {
+        response.setStatus(status);
+        Content.Sink.write(response, true, "", callback);
+    }
+}

@@ -1,0 +1,149 @@
+package dev.quorate.chat.slack.inbound;
+
+import com.slack.api.Slack;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.port.Clock;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Socket Mode, kept up by a supervisor of our own: it asks for an address, connects, waits for Slack's hello,
+/// and does it again when the connection ends. Where Slack asks for a new connection, the old one stays until
+/// the new one is greeted.
+final class SocketWay implements Way {
+    private static final Logger LOG = LoggerFactory.getLogger(SocketWay.class);
+    private static final Duration FOR_HELLO = Duration.ofSeconds(10);
+    private static final Duration FOR_WORK = Duration.ofSeconds(3);
+    private static final Duration SHORT_LIFE = Duration.ofSeconds(30);
+    private static final int CONCURRENCY = 16;
+
+    private final Slack slack;
+    private final String appToken;
+    private final Greeting greeting;
+    private final Function<Self, Intake> intakes;
+    private final Clock clock;
+    private final Retry patience;
+    private final Thread supervisor = Thread.ofVirtual().name("slack-socket").unstarted(this::supervise);
+    private volatile ConnectionState reach = new ConnectionState.Connecting("not started");
+    private volatile Optional<Session> current = Optional.empty();
+    private volatile boolean closed;
+
+    SocketWay(Slack slack, String appToken, Greeting greeting, Function<Self, Intake> intakes, Clock clock) {
+        this.slack = slack;
+        this.appToken = appToken;
+        this.greeting = greeting;
+        this.intakes = intakes;
+        this.clock = clock;
+        this.patience = new Retry("Slack", clock, now -> reach = now);
+    }
+
+    @Override
+    public void start() {
+        supervisor.start();
+    }
+
+    /// The socket that Slack wants replaced may end before there is another one.
+    @Override
+    public ConnectionState reach() {
+        return reach instanceof ConnectionState.Ready
+                        && current.filter(Session::isOpen).isEmpty()
+                ? new ConnectionState.Connecting("the socket was lost")
+                : reach;
+    }
+
+    /// The SDK can swallow the interrupt.
+    @Override
+    public void close() {
+        closed = true;
+        supervisor.interrupt();
+        try {
+            supervisor.join(FOR_HELLO);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        replaceBy(Optional.empty());
+    }
+
+    private void supervise() {
+        try {
+            keepUp(intakes.apply(patience.untilAllowed(greeting::self)));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void keepUp(Intake intake) throws InterruptedException {
+        var tries = 0;
+        while (!closed) {
+            patience.pause(tries);
+            var address = patience.untilAllowed(greeting::socketAddress);
+            if (closed) {
+                return;
+            }
+            var since = clock.elapsed();
+            var greeted = connected(address, intake);
+            if (greeted.isPresent()) {
+                replaceBy(greeted);
+                reach = new ConnectionState.Ready("connected by Socket Mode");
+                LOG.info("Slack: connected by Socket Mode");
+                await(greeted.get());
+            }
+            var lived = clock.elapsed().minus(since);
+            tries = greeted.isPresent() && lived.compareTo(SHORT_LIFE) >= 0 ? 0 : tries + 1;
+        }
+    }
+
+    private void await(Session session) throws InterruptedException {
+        session.awaitEnd();
+        if (session.isRefreshed()) {
+            LOG.info("Slack asks for a new socket");
+        } else {
+            reach = new ConnectionState.Connecting("the socket was lost");
+            replaceBy(Optional.empty());
+            LOG.warn("Slack: the socket was lost; connecting again");
+        }
+    }
+
+    private Optional<Session> connected(String address, Intake intake) throws InterruptedException {
+        try {
+            var session = new Session(slack, appToken, address, intake, CONCURRENCY, this::sentElsewhere);
+            if (isGreeted(session)) {
+                return Optional.of(session);
+            }
+            LOG.warn("Slack did not say hello on a new socket");
+        } catch (URISyntaxException _) {
+            LOG.warn("Slack handed out an address that is none");
+        }
+        if (current.isEmpty()) {
+            reach = new ConnectionState.Connecting("the socket did not open");
+        }
+        return Optional.empty();
+    }
+
+    /// One that is not is given up, also when we are closed meanwhile.
+    private static boolean isGreeted(Session session) throws InterruptedException {
+        var isGreeted = false;
+        try {
+            isGreeted = session.greeted(FOR_HELLO);
+            return isGreeted;
+        } finally {
+            if (!isGreeted) {
+                session.retire(Duration.ZERO);
+            }
+        }
+    }
+
+    private boolean sentElsewhere(String text) {
+        return current.filter(session -> session.sent(text)).isPresent();
+    }
+
+    private void replaceBy(Optional<Session> fresh) {
+        var old = current;
+        current = fresh;
+        old.ifPresent(session -> Thread.ofVirtual().start(() -> session.retire(FOR_WORK)));
+    }
+}

@@ -1,0 +1,243 @@
+package dev.quorate.chat.slack.inbound;
+
+import static dev.quorate.chat.slack.inbound.Listener.DIGEST;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.chat.slack.fake.FakeSlack;
+import dev.quorate.chat.slack.fake.Person;
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.delivery.ConnectionState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+
+/// The same deliveries over HTTP, and who else comes to the door.
+final class HttpWayTest {
+    private static final String SECRET = "8f742231b10e8888abcd99yyyzzz85a5";
+    private static final String ROOM = "C024BE91L";
+    private static final String LARGE = "x".repeat(1024 * 1024 - 1);
+    private static final String CARD = "1712345678.000100";
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private FakeSlack slack;
+    private Listener listener;
+    private HttpWay way;
+    private Person alice;
+
+    @BeforeEach
+    void listen() throws InterruptedException {
+        slack = FakeSlack.start(new WallClock());
+        listener = new Listener();
+        alice = slack.person("U024BE7LH");
+        slack.channel(ROOM, alice.id());
+        way = listener.hearing(slack, new WallClock())
+                .byHttp(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        new Signature(SECRET, new WallClock()));
+        way.start();
+        Waiting.until("ready", () -> way.reach() instanceof ConnectionState.Ready);
+        slack.deliverTo(address(""), SECRET);
+    }
+
+    @AfterEach
+    void close() {
+        way.close();
+        slack.close();
+    }
+
+    @Test
+    void events_clicks_and_commands_are_heard() {
+        listener.stands(DIGEST, ROOM, CARD);
+        alice.mentions(ROOM, "replace member 10.0.1.2");
+        alice.commands(ROOM, "health & more");
+        alice.forges(ROOM, CARD, "approve", DIGEST);
+
+        slack.awaitAcknowledgements();
+        assertThat(listener.texts())
+                .containsExactlyInAnyOrder("replace member 10.0.1.2", "health & more", "approve " + DIGEST);
+        assertThat(slack.violations()).isEmpty();
+    }
+
+    @Test
+    void a_retry_is_heard_like_the_first_time() {
+        var tries = new AtomicInteger();
+        listener.effort(() -> {
+            if (tries.getAndIncrement() == 0) {
+                throw new IllegalStateException("the store is away");
+            }
+        });
+        alice.commands(ROOM, "health");
+
+        Waiting.until("a second delivery", () -> !listener.heard().isEmpty());
+        assertThat(listener.texts()).containsExactly("health");
+    }
+
+    @Test
+    void the_address_is_verified() throws Exception {
+        var body = "{\"type\":\"url_verification\",\"challenge\":\"3eZbrw1aB10\",\"token\":\"x\"}";
+
+        var answer = sent("/slack/events", body, SECRET);
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(answer.body()).isEqualTo("3eZbrw1aB10");
+    }
+
+    /// Now and then an answer got lost where the request was not read to its end.
+    @RepeatedTest(20)
+    void nobody_else_is_heard() throws Exception {
+        assertThat(sent("/slack/commands", "command=%2Fquorate&text=health", SECRET.replace('8', '9'))
+                        .statusCode())
+                .isEqualTo(401);
+        assertThat(sent("/elsewhere", "{}", SECRET).statusCode()).isEqualTo(404);
+        assertThat(sent("/slack/events", "x".repeat(1024 * 1024 + 1), SECRET).statusCode())
+                .isEqualTo(413);
+        var read = HttpRequest.newBuilder(address("/slack/events")).GET().build();
+        assertThat(http.send(read, HttpResponse.BodyHandlers.ofString()).statusCode())
+                .isEqualTo(405);
+        assertThat(listener.heard()).isEmpty();
+    }
+
+    /// A hundred and fifty of them, each kept until its signature could be seen, once ended the bot.
+    @Test
+    void uploads_that_nobody_signed_do_not_fill_the_memory() throws Exception {
+        var uploads = new ArrayList<Socket>();
+        try {
+            for (var at = 0; at < 20; at++) {
+                uploads.add(stalled(LARGE));
+            }
+            Waiting.until("no room for a large one", () -> status(LARGE, "v0=" + "0".repeat(64)) == 503);
+            assertThat(status(LARGE, "none")).isEqualTo(401);
+            assertThat(status("{}", "v0=" + "0".repeat(64))).isEqualTo(401);
+            alice.commands(ROOM, "health");
+            Waiting.until("a command", () -> listener.texts().contains("health"));
+        } finally {
+            for (var upload : uploads) {
+                upload.close();
+            }
+        }
+        Waiting.until("room again", () -> status(LARGE, "v0=" + "0".repeat(64)) == 401);
+    }
+
+    @Test
+    void who_comes_while_too_many_are_connected_is_heard_later() throws Exception {
+        var idle = new ArrayList<Socket>();
+        for (var at = 0; at < 200; at++) {
+            idle.add(new Socket(InetAddress.getLoopbackAddress(), way.port()));
+        }
+        alice.commands(ROOM, "health");
+        for (var one : idle) {
+            one.close();
+        }
+        Waiting.until("a command", () -> listener.texts().contains("health"));
+    }
+
+    /// Signed as if by Slack, and one byte short of its end.
+    private Socket stalled(String body) throws IOException {
+        var socket = new Socket(InetAddress.getLoopbackAddress(), way.port());
+        var head = "POST /slack/events HTTP/1.1\r\nHost: x\r\nX-Slack-Request-Timestamp: "
+                + now() + "\r\nX-Slack-Signature: v0=" + "0".repeat(64)
+                + "\r\nContent-Length: " + (body.length() + 1) + "\r\n\r\n";
+        socket.getOutputStream().write((head + body).getBytes(StandardCharsets.US_ASCII));
+        return socket;
+    }
+
+    private int status(String body, String signature) {
+        try {
+            return sent("/slack/events", body, now(), signature).statusCode();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void without_a_signing_secret_it_does_not_start() {
+        var hearing = listener.hearing(slack, new WallClock());
+
+        assertThatThrownBy(() -> hearing.byHttp(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), ""))
+                .hasMessageContaining("signing-secret-file");
+    }
+
+    @Test
+    void who_sends_slowly_is_cut() throws Exception {
+        var hasty = new HttpWay(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new Signature(SECRET, new WallClock()),
+                new Greeting(com.slack.api.Slack.getInstance(), "none", Optional.empty()),
+                _ -> {
+                    throw new IllegalStateException("nobody is introduced");
+                },
+                new WallClock(),
+                Duration.ofSeconds(1));
+        try (hasty;
+                var socket = new Socket()) {
+            hasty.start();
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), hasty.port()));
+            assertThatThrownBy(() -> trickle(socket)).isInstanceOf(IOException.class);
+        }
+    }
+
+    /// Thirteen new ones a second, for ten seconds each, took all places, and Slack was not heard.
+    @Test
+    void nobody_keeps_a_place_for_much_longer_than_slack_waits_for_an_answer() throws Exception {
+        var started = System.nanoTime();
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), way.port())) {
+            assertThatThrownBy(() -> trickle(socket)).isInstanceOf(IOException.class);
+        }
+        assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(Duration.ofSeconds(8));
+    }
+
+    /// A byte now and then, which no idle timeout notices.
+    private static void trickle(Socket socket) throws IOException {
+        var started = System.nanoTime();
+        var out = socket.getOutputStream();
+        out.write("POST /slack/events HTTP/1.1\r\nHost: x\r\nContent-Length: 100000\r\n\r\n"
+                .getBytes(StandardCharsets.US_ASCII));
+        while (System.nanoTime() - started < 30_000_000_000L) {
+            out.write('x');
+            out.flush();
+            LockSupport.parkNanos(50_000_000);
+        }
+    }
+
+    private static String now() {
+        return Long.toString(new WallClock().now().getEpochSecond());
+    }
+
+    private HttpResponse<String> sent(String path, String body, String secret) throws Exception {
+        var stamp = now();
+        return sent(path, body, stamp, FakeSlack.signature(secret, stamp, body));
+    }
+
+    private HttpResponse<String> sent(String path, String body, String stamp, String signature)
+            throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(address(path))
+                .header("X-Slack-Request-Timestamp", stamp)
+                .header("X-Slack-Signature", signature)
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private URI address(String path) {
+        return URI.create("http://127.0.0.1:" + way.port() + path);
+    }
+}

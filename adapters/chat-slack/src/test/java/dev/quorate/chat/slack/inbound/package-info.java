@@ -1,0 +1,5 @@
+/// Specs of the way in, against the fake Slack.
+@NullMarked
+package dev.quorate.chat.slack.inbound;
+
+import org.jspecify.annotations.NullMarked;
