@@ -45,15 +45,15 @@
     <format.jvm.args>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</format.jvm.args>
     <format.paths/>
     <!--
-      "lab" marks specs that need root and a lab of three hosts, "flavors" those that boot labs of their own, "crash" the
+      "lab" marks tests that need root and a lab of three hosts, "flavors" those that boot labs of their own, "crash" the
       hundreds of killed bots and the hour of outage on disk, which take minutes; `mvn -Plab`, `-Pflavors` and `-Pcrash` turn the choice around.
     -->
-    <!-- Processes that run the specs of a module, each a class at a time. -->
+    <!-- Processes that run the tests of a module, each a class at a time. -->
     <test.forks>1</test.forks>
     <test.groups/>
     <test.excludedGroups>lab,flavors,crash,long</test.excludedGroups>
     <!--
-      A module whose specs silently vanish must not be green. To run one spec and what it needs:
+      A module whose tests silently vanish must not be green. To run one test and what it needs:
       mvn -pl deploy -am test -Dtest=DoorsTest -Dtest.mustExist=false
     -->
     <test.mustExist>true</test.mustExist>
@@ -61,7 +61,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Our own rooms. -->
+      <!-- Our own packages. -->
       <dependency>
         <groupId>dev.quorate</groupId>
         <artifactId>bot-core</artifactId>
@@ -348,7 +348,7 @@
         </exclusions>
       </dependency>
 
-      <!-- Specs only. -->
+      <!-- Tests only. -->
       <dependency>
         <groupId>org.wiremock</groupId>
         <artifactId>wiremock-standalone</artifactId>
@@ -439,7 +439,7 @@
           <artifactId>maven-toolchains-plugin</artifactId>
           <version>3.3.0</version>
           <executions>
-            <!-- Maven itself may run on Java 17; the compiler and the specs get an installed Java 25, found by itself. -->
+            <!-- Maven itself may run on Java 17; the compiler and the tests get an installed Java 25, found by itself. -->
             <execution>
               <id>java-25</id>
               <goals>
@@ -510,7 +510,7 @@
               <id>default-testCompile</id>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <!-- Specs pass null on purpose and are named in sentences_with_underscores. -->
+                  <!-- Tests pass null on purpose and are named in sentences_with_underscores. -->
                   <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:MemberName:OFF</arg>
                 </compilerArgs>
               </configuration>
@@ -523,10 +523,10 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- The other collector's threads take a fifth of the processors' time from the specs. -->
+            <!-- The other collector's threads take a fifth of the processors' time from the tests. -->
             <argLine>-XX:+UseSerialGC ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
-            <!-- Every class is looked at, whatever its name: with the default patterns a spec with an unusual name never ran. -->
+            <!-- Every class is looked at, whatever its name: with the default patterns a test with an unusual name never ran. -->
             <includes>
               <include>**/*.java</include>
             </includes>
@@ -586,14 +586,14 @@
                   <banDuplicateClasses>
                     <findAllDuplicates>true</findAllDuplicates>
                     <ignoreClasses>
-                      <!-- Rooms and their specs both mark their packages, and `mvn test` hands on specs as a folder, unpicked. -->
+                      <!-- Rooms and their tests both mark their packages, and `mvn test` hands on tests as a folder, unpicked. -->
                       <ignoreClass>dev.quorate.core.*.package-info</ignoreClass>
                       <ignoreClass>dev.quorate.chat.discord.package-info</ignoreClass>
                       <ignoreClass>dev.quorate.chat.discord.*.package-info</ignoreClass>
                       <ignoreClass>dev.quorate.chat.slack.package-info</ignoreClass>
                       <ignoreClass>dev.quorate.chat.slack.*.package-info</ignoreClass>
                       <ignoreClass>com.slack.api.*.package-info</ignoreClass>
-                      <!-- WireMock, in specs only, brings its own copy of these four annotations. -->
+                      <!-- WireMock, in tests only, brings its own copy of these four annotations. -->
                       <ignoreClass>org.jspecify.annotations.*</ignoreClass>
                     </ignoreClasses>
                   </banDuplicateClasses>
@@ -656,7 +656,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Specs on real hosts, as root: `mvn -Plab verify`. Only deploy has them, so the other modules may find none. -->
+      <!-- Tests on real hosts, as root: `mvn -Plab verify`. Only deploy has them, so the other modules may find none. -->
       <id>lab</id>
       <properties>
         <test.groups>lab</test.groups>
@@ -666,7 +666,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Every kind of host, each spec in a lab of its own, as root: `mvn -Pflavors verify`. -->
+      <!-- Every kind of host, each test in a lab of its own, as root: `mvn -Pflavors verify`. -->
       <id>flavors</id>
       <properties>
         <test.groups>flavors</test.groups>
@@ -696,7 +696,7 @@
       <!--
         Mutation testing of one package of bot-core at a time, `mvn -Ppit -pl bot-core test-compile` with
         -Dpit.package=approval (run, command, cluster), or of what -Dpit.classes=dev.quorate.core.engine.ApproverCheck names: code is
-        broken in small ways, and a spec has to notice. Only the specs of bot-core are asked, or those that
+        broken in small ways, and a test has to notice. Only the tests of bot-core are asked, or those that
         -Dpit.specs='dev.quorate.core.cluster.*' names.
       -->
       <id>pit</id>
@@ -735,7 +735,7 @@
               <targetTests>
                 <param>${pit.specs}</param>
               </targetTests>
-              <!-- A spec of how long a line takes says nothing on a machine full of mutants; an hour of outage takes too long. -->
+              <!-- A test of how long a line takes says nothing on a machine full of mutants; an hour of outage takes too long. -->
               <excludedTestClasses>
                 <param>dev.quorate.core.command.AnyLineTest</param>
                 <param>dev.quorate.core.delivery.*</param>

@@ -46,7 +46,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- The clusters that specs look at and the sender in virtual time, for the specs of other modules too; no spec of ours is among them. -->
+          <!-- The clusters that tests look at and the sender in virtual time, for the tests of other modules too; no test of ours is among them. -->
           <execution>
             <id>scenes</id>
             <goals>
@@ -62,7 +62,7 @@
               <excludes>
                 <exclude>**/*Test.class</exclude>
               </excludes>
-              <!-- Made, and then empty, even where specs are not built: those who name it must find it. -->
+              <!-- Made, and then empty, even where tests are not built: those who name it must find it. -->
               <skip>false</skip>
             </configuration>
           </execution>

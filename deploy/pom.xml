@@ -130,7 +130,7 @@
   </dependencies>
 
   <properties>
-    <!-- The last module to be built, when nothing else runs any more. Specs on the lab come one after the other. -->
+    <!-- The last module to be built, when nothing else runs any more. Tests on the lab come one after the other. -->
     <test.forks>2</test.forks>
     <test.jvm.args>--enable-native-access=ALL-UNNAMED ${format.jvm.args}</test.jvm.args>
   </properties>
@@ -201,7 +201,7 @@
       <id>lab</id>
       <properties>
         <test.forks>1</test.forks>
-        <!-- Here are the lab specs; finding none is an error. -->
+        <!-- Here are the lab tests; finding none is an error. -->
         <test.mustExist>true</test.mustExist>
       </properties>
       <build>
@@ -224,7 +224,7 @@
       <id>flavors</id>
       <properties>
         <test.forks>1</test.forks>
-        <!-- Here are the specs of every kind of host; finding none is an error. -->
+        <!-- Here are the tests of every kind of host; finding none is an error. -->
         <test.mustExist>true</test.mustExist>
       </properties>
       <build>
@@ -247,7 +247,7 @@
       <id>crash</id>
       <properties>
         <test.forks>1</test.forks>
-        <!-- Here are the crash specs; finding none is an error. -->
+        <!-- Here are the crash tests; finding none is an error. -->
         <test.mustExist>true</test.mustExist>
       </properties>
     </profile>

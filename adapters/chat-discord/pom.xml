@@ -78,7 +78,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The strict fake Discord, for the end-to-end specs of deploy. -->
+        <!-- The strict fake Discord, for the end-to-end tests of deploy. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -91,7 +91,7 @@
               <includes>
                 <include>dev/quorate/chat/discord/fake/**</include>
               </includes>
-              <!-- Made, and then empty, even where specs are not built: those who name it must find it. -->
+              <!-- Made, and then empty, even where tests are not built: those who name it must find it. -->
               <skip>false</skip>
             </configuration>
           </execution>

@@ -1,4 +1,4 @@
-<!-- Specs are quiet unless something is wrong. Without this file Logback prints every debug line of every library. -->
+<!-- Tests are quiet unless something is wrong. Without this file Logback prints every debug line of every library. -->
 <configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

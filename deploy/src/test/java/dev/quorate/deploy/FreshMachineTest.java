@@ -41,11 +41,11 @@ final class FreshMachineTest {
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    private Ended run(String script) throws IOException, InterruptedException {
+    private ScriptResult run(String script) throws IOException, InterruptedException {
         return run(System.getenv("PATH"), "bash", temporary + "/deploy/" + script);
     }
 
-    private Ended run(String path, String... line) throws IOException, InterruptedException {
+    private ScriptResult run(String path, String... line) throws IOException, InterruptedException {
         var command = new ProcessBuilder(line);
         var environment = command.environment();
         environment.put("PATH", temporary.resolve("bin") + ":" + path);
@@ -53,7 +53,7 @@ final class FreshMachineTest {
         environment.put("XDG_CACHE_HOME", temporary.resolve("cache").toString());
         environment.put("QUORATE_LAB_STATE", temporary.resolve("lab").toString());
         environment.remove("QUORATE_ETCD");
-        return Ended.of(command);
+        return ScriptResult.of(command);
     }
 
     /// The hosts go on when the chat is left, and a state folder below /tmp is theirs like any other.
@@ -93,7 +93,7 @@ final class FreshMachineTest {
             esac\
             """);
         program("bin/dpkg-deb", "mkdir -p \"$3/usr/bin\" && ln -s /bin/true \"$3/usr/bin/etcd\"");
-        assertThat(run("etcd-binary")).isEqualTo(new Ended(0, temporary + "/cache/quorate/etcd/usr/bin/etcd\n"));
+        assertThat(run("etcd-binary")).isEqualTo(new ScriptResult(0, temporary + "/cache/quorate/etcd/usr/bin/etcd\n"));
     }
 
     /// There dpkg refused to install anything, and debootstrap, nft and mkfs were not found.

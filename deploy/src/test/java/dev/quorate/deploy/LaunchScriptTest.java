@@ -39,14 +39,15 @@ final class LaunchScriptTest {
         return home;
     }
 
-    private Ended run(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
+    private ScriptResult run(Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
         var words = new ArrayList<>(List.of(temporary.resolve("deploy/quorate").toString()));
         words.addAll(List.of(arguments));
         var command = new ProcessBuilder(words);
         command.environment().put("XDG_CACHE_HOME", temporary.resolve("cache").toString());
         command.environment().remove("CACHE_DIRECTORY");
         command.environment().putAll(environment);
-        return Ended.of(command);
+        return ScriptResult.of(command);
     }
 
     @Test
@@ -79,7 +80,7 @@ final class LaunchScriptTest {
                 "-XX:+UnlockDiagnosticVMOptions",
                 file + directives,
                 "-version");
-        assertThat(Ended.of(real).said()).contains("2 compiler directives added");
+        assertThat(ScriptResult.of(real).said()).contains("2 compiler directives added");
     }
 
     /// Java would go on with what it prepared for other jars, or complain of them.
@@ -94,7 +95,7 @@ final class LaunchScriptTest {
         assertThat(first).doesNotExist();
     }
 
-    private static Path archive(Ended ended) {
+    private static Path archive(ScriptResult ended) {
         var option = "-XX:SharedArchiveFile=";
         var begin = ended.said().indexOf(option) + option.length();
         return Path.of(ended.said().substring(begin, ended.said().indexOf(' ', begin)));
@@ -111,6 +112,7 @@ final class LaunchScriptTest {
     void without_a_build_it_says_how_to_build() throws IOException, InterruptedException {
         Files.delete(temporary.resolve("deploy/target/lib/deploy-0.1.0.jar"));
         assertThat(run(Map.of("JAVA_HOME", java.toString()), "version"))
-                .isEqualTo(new Ended(2, "quorate: not built yet; run deploy/test or mvn -DskipTests package first\n"));
+                .isEqualTo(new ScriptResult(
+                        2, "quorate: not built yet; run deploy/test or mvn -DskipTests package first\n"));
     }
 }

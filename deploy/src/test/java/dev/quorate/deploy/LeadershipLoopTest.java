@@ -84,7 +84,7 @@ final class LeadershipLoopTest {
         return ((Loaded.Read<Configuration>) ConfigurationFile.read(own.file())).value();
     }
 
-    /// The real time, and a word to the spec when one thread is about to pause.
+    /// The real time, and a word to the test when one thread is about to pause.
     private static final class PausingClock implements Clock {
         private final Clock real = new SystemClock();
         private volatile Optional<Thread> watched = Optional.empty();

@@ -40,12 +40,12 @@ final class BoundsTest {
 
     @Test
     void every_queue_between_threads_has_an_end() {
-        assertThat(endless(House.everyone())).isEmpty();
+        assertThat(endless(CompiledClasses.everyone())).isEmpty();
     }
 
     @Test
     void secrets_are_looked_for_without_regular_expressions() {
-        var rooms = House.core()
+        var rooms = CompiledClasses.core()
                 .that(com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage(
                         "dev.quorate.core.redaction"));
         assertThat(rooms).isNotEmpty();

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /// Doors go inwards only: who may see whom.
 final class DoorsTest {
-    /// The rooms of the core, from the innermost out. A room sees the rooms before it and no other.
-    private static final List<String> ROOMS = List.of(
+    /// The packages of the core, from the innermost out. A package sees the packages before it and no other.
+    private static final List<String> PACKAGES = List.of(
             "cluster",
             "database",
             "plan",
@@ -41,27 +41,27 @@ final class DoorsTest {
     private static final String PERMIT = CORE + "approval.Permit";
 
     @Test
-    void every_class_of_the_core_is_in_a_room_and_every_room_has_classes() {
-        Set<String> rooms = new TreeSet<>();
-        for (JavaClass inhabitant : House.core()) {
-            if (!inhabitant.getSimpleName().equals("package-info")) {
-                rooms.add(roomOf(inhabitant));
+    void every_class_of_the_core_is_in_a_package_and_every_package_has_classes() {
+        Set<String> names = new TreeSet<>();
+        for (JavaClass type : CompiledClasses.core()) {
+            if (!type.getSimpleName().equals("package-info")) {
+                names.add(packageOf(type));
             }
         }
-        assertThat(rooms).containsExactlyInAnyOrderElementsOf(ROOMS);
+        assertThat(names).containsExactlyInAnyOrderElementsOf(PACKAGES);
     }
 
     @Test
-    void a_room_of_the_core_sees_only_the_rooms_further_in() {
-        JavaClasses core = House.core();
-        for (int room = 0; room < ROOMS.size() - 1; room++) {
+    void a_package_of_the_core_sees_only_the_packages_further_in() {
+        JavaClasses core = CompiledClasses.core();
+        for (int inner = 0; inner < PACKAGES.size() - 1; inner++) {
             noClasses()
                     .that()
-                    .resideInAPackage(CORE + ROOMS.get(room) + "..")
+                    .resideInAPackage(CORE + PACKAGES.get(inner) + "..")
                     .should()
                     .dependOnClassesThat()
-                    .resideInAnyPackage(packages(ROOMS.subList(room + 1, ROOMS.size())))
-                    .because("doors go inwards: " + String.join(" <- ", ROOMS))
+                    .resideInAnyPackage(packages(PACKAGES.subList(inner + 1, PACKAGES.size())))
+                    .because("doors go inwards: " + String.join(" <- ", PACKAGES))
                     .check(core);
         }
     }
@@ -72,7 +72,7 @@ final class DoorsTest {
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(CORE + ".", "java..", "javax.crypto..", "org.slf4j..", "org.jspecify..")
-                .check(House.core());
+                .check(CompiledClasses.core());
     }
 
     @Test
@@ -82,26 +82,26 @@ final class DoorsTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         "dev.quorate.runbooks..", CORE + "plan..", CORE + "cluster..", "java..", "org.jspecify..")
-                .check(House.runbooks());
+                .check(CompiledClasses.runbooks());
     }
 
     @Test
     void an_adapter_sees_the_core_and_neither_runbooks_nor_deploy_nor_another_adapter() {
         assertThat(Tree.adapters()).isNotEmpty();
         for (Path adapter : Tree.adapters()) {
-            JavaClasses own = House.classesOf(adapter);
+            JavaClasses own = CompiledClasses.classesOf(adapter);
             classes()
                     .should()
                     .onlyDependOnClassesThat(compiledIn(own).or(residesInCore()).or(isNotOurs()))
-                    .because("each adapter knows the core and its own outside thing; contract is for specs")
+                    .because("each adapter knows the core and its own outside thing; contract is for tests")
                     .check(own);
         }
     }
 
     /// A constant of another module is copied by the compiler and leaves no trace in the classes; the POM
-    /// tells. For specs there are the contract and the core's scenes.
+    /// tells. For tests there are the contract and the core's scenes.
     @Test
-    void a_module_other_than_deploy_names_no_module_of_ours_but_the_core_and_for_its_specs_two_more() {
+    void a_module_other_than_deploy_names_no_module_of_ours_but_the_core_and_for_its_tests_two_more() {
         for (Path module : Tree.modules()) {
             if (!module.endsWith("deploy")) {
                 assertThat(Pom.of(module).dependencies())
@@ -117,14 +117,16 @@ final class DoorsTest {
 
     @Test
     void packages_form_no_cycle() {
-        slices().matching("dev.quorate.(**)").should().beFreeOfCycles().check(House.everyone());
+        slices().matching("dev.quorate.(**)").should().beFreeOfCycles().check(CompiledClasses.everyone());
     }
 
     /// With no constructor that others can call, the compiler does the rest: running without approval does
     /// not compile.
     @Test
-    void a_permit_is_made_in_the_approval_room_only() {
-        assertThat(House.core().contain(PERMIT)).as("%s exists", PERMIT).isTrue();
+    void a_permit_is_made_in_the_approval_package_only() {
+        assertThat(CompiledClasses.core().contain(PERMIT))
+                .as("%s exists", PERMIT)
+                .isTrue();
         constructors()
                 .that()
                 .areDeclaredIn(PERMIT)
@@ -132,23 +134,23 @@ final class DoorsTest {
                 .notBePublic()
                 .andShould()
                 .notBeProtected()
-                .check(House.core());
+                .check(CompiledClasses.core());
     }
 
     @Test
     void a_rule_about_nothing_fails() {
-        assertThatThrownBy(() -> House.classesOf(Tree.root().resolve("docs")))
+        assertThatThrownBy(() -> CompiledClasses.classesOf(Tree.root().resolve("docs")))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("no compiled classes in docs");
     }
 
-    private static String roomOf(JavaClass inhabitant) {
-        String name = inhabitant.getPackageName();
+    private static String packageOf(JavaClass type) {
+        String name = type.getPackageName();
         return name.startsWith(CORE) ? name.substring(CORE.length()).replaceFirst("\\..*", "") : name;
     }
 
-    private static String[] packages(List<String> rooms) {
-        return rooms.stream().map(room -> CORE + room + "..").toArray(String[]::new);
+    private static String[] packages(List<String> names) {
+        return names.stream().map(inner -> CORE + inner + "..").toArray(String[]::new);
     }
 
     private static DescribedPredicate<JavaClass> compiledIn(JavaClasses module) {

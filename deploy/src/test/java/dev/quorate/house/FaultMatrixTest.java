@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// `faults.md` has a spec for each fault at each step where it has to be made. Whether the named specs exist is
-/// asked by NamedSpecsTest.
+/// `faults.md` has a test for each fault at each step where it has to be made. Whether the named tests exist is
+/// asked by NamedTestsTest.
 final class FaultMatrixTest {
     /// How a heading begins, and the steps at which that fault strikes: a plan, an approval, an intention, a call, an
     /// outcome, a stream, a post to a chat.
@@ -37,7 +37,7 @@ final class FaultMatrixTest {
     private static final Pattern CELL = Pattern.compile("- \\*\\*([A-Z])\\*\\*: .*`[A-Z][A-Za-z0-9]+Test`.*");
 
     @Test
-    void each_fault_has_a_named_spec_at_each_step_where_it_strikes() {
+    void each_fault_has_a_named_test_at_each_step_where_it_strikes() {
         var page = cellsByHeading();
         CELLS.forEach((heading, steps) -> assertThat(page.entrySet().stream()
                         .filter(fault -> fault.getKey().startsWith(heading))

@@ -43,7 +43,7 @@ final class FormatTest {
         assertThat(FormatFiles.formatted(wanted.replace("D(_)", "D( var  _)"))).isEqualTo(wanted);
     }
 
-    /// When this spec fails after an upgrade, [LoneUnderscore] can go.
+    /// When this test fails after an upgrade, [LoneUnderscore] can go.
     @Test
     void the_formatter_itself_cannot_read_an_unnamed_component_yet() {
         String source = "class C { int of(E e) { return switch (e) { case D(_) -> 0; }; } }";

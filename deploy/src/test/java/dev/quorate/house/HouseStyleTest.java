@@ -22,12 +22,24 @@ final class HouseStyleTest {
     private static final Pattern EMPTY_WORD =
             Pattern.compile("(Utils?|Utility|Utilities|Helpers?|Managers?|Impls?)(?![a-z])");
 
-    private static final Set<String> EMPTY_ROOMS =
+    private static final Set<String> EMPTY_PACKAGES =
             Set.of("util", "utils", "common", "helper", "helpers", "manager", "impl", "base");
 
     @Test
+    void no_two_classes_of_a_module_share_a_name() {
+        for (var module : Tree.modules()) {
+            assertThat(Tree.javaFiles(module.resolve("src")).stream()
+                            .map(file -> file.getFileName().toString())
+                            .filter(name -> !name.equals("package-info.java")))
+                    .as("classes of %s", module.getFileName())
+                    .isNotEmpty()
+                    .doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
     void the_time_is_read_in_deploy_and_handed_in_elsewhere() {
-        assertThat(House.everyoneButDeploy().stream()
+        assertThat(CompiledClasses.everyoneButDeploy().stream()
                         .flatMap(type -> type.getAccessesFromSelf().stream())
                         .filter(HouseStyleTest::readsTheTime)
                         .map(JavaAccess::getDescription))
@@ -37,7 +49,7 @@ final class HouseStyleTest {
     /// An hour that comes twice or never is one of a time zone.
     @Test
     void nobody_asks_for_the_time_zone_of_the_machine() {
-        assertThat(House.everyone().stream()
+        assertThat(CompiledClasses.everyone().stream()
                         .flatMap(type -> type.getAccessesFromSelf().stream())
                         .filter(HouseStyleTest::readsTheTimeZone)
                         .map(JavaAccess::getDescription))
@@ -46,17 +58,17 @@ final class HouseStyleTest {
 
     @Test
     void a_name_says_what_the_thing_is() {
-        assertThat(House.everyone().stream()
+        assertThat(CompiledClasses.everyone().stream()
                         .filter(type -> EMPTY_WORD.matcher(type.getSimpleName()).find()
                                 || Arrays.stream(type.getPackageName().split("\\.", -1))
-                                        .anyMatch(EMPTY_ROOMS::contains))
+                                        .anyMatch(EMPTY_PACKAGES::contains))
                         .map(JavaClass::getName))
                 .isEmpty();
     }
 
     @Test
     void the_core_waits_plainly_and_has_no_future_in_a_signature() {
-        assertThat(House.core().stream()
+        assertThat(CompiledClasses.core().stream()
                         .flatMap(type -> type.getCodeUnits().stream())
                         .filter(HouseStyleTest::promisesAFuture)
                         .map(JavaCodeUnit::getFullName))
@@ -71,12 +83,12 @@ final class HouseStyleTest {
                 .beFinal()
                 .because("state belongs to an object that a test can make twice")
                 .allowEmptyShould(true)
-                .check(House.everyone());
+                .check(CompiledClasses.everyone());
     }
 
     @Test
     void every_package_says_what_it_is_for_and_is_null_marked() {
-        assertThat(House.everyone().stream()
+        assertThat(CompiledClasses.everyone().stream()
                         .map(JavaClass::getPackage)
                         .distinct()
                         .filter(HouseStyleTest::isNotNullMarked)
@@ -119,8 +131,9 @@ final class HouseStyleTest {
                 && !unit.getModifiers().contains(JavaModifier.SYNTHETIC);
     }
 
-    private static boolean isNotNullMarked(JavaPackage room) {
-        return !room.tryGetPackageInfo()
+    private static boolean isNotNullMarked(JavaPackage javaPackage) {
+        return !javaPackage
+                .tryGetPackageInfo()
                 .map(info -> info.isAnnotatedWith(NullMarked.class))
                 .orElse(false);
     }

@@ -19,14 +19,14 @@ class StoriesTest {
     @ParameterizedTest
     @EnumSource(Story.class)
     void it_ends_well_and_quorum_was_never_nearer_to_its_end_than_planned(Story story) throws InterruptedException {
-        try (var house = story.begin()) {
-            house.runs(story.ask(house));
-            assertThat(house.outcome().text()).startsWith("done: ").contains(story.end());
-            assertThat(house.kinds()).isEqualTo(story.acts());
+        try (var bot = story.begin()) {
+            bot.runs(story.ask(bot));
+            assertThat(bot.outcome().text()).startsWith("done: ").contains(story.end());
+            assertThat(bot.kinds()).isEqualTo(story.acts());
             if (!story.isDisaster()) {
-                assertThat(house.cluster.leastTolerance()).isEqualTo(story.leastTolerance());
+                assertThat(bot.cluster.leastTolerance()).isEqualTo(story.leastTolerance());
             }
-            assertThat(house.answer("bob", "health")).contains(story.end());
+            assertThat(bot.answer("bob", "health")).contains(story.end());
         }
     }
 
@@ -43,12 +43,12 @@ class StoriesTest {
     @MethodSource("everywhere")
     void a_mishap_anywhere_ends_well_and_no_act_is_made_twice(Story story, int act, Mishap mishap)
             throws InterruptedException {
-        try (var house = story.begin()) {
-            house.meddler.beforeAct(act, () -> house.cluster.befall(mishap));
-            house.runs(story.ask(house));
-            assertThat(house.outcome().text()).startsWith("done: ");
-            assertThat(house.kinds()).isEqualTo(story.acts());
-            assertThat(house.record())
+        try (var bot = story.begin()) {
+            bot.interceptor.beforeAct(act, () -> bot.cluster.befall(mishap));
+            bot.runs(story.ask(bot));
+            assertThat(bot.outcome().text()).startsWith("done: ");
+            assertThat(bot.kinds()).isEqualTo(story.acts());
+            assertThat(bot.record())
                     .anyMatch(event -> mishap == Mishap.NOT_NOW
                             ? event instanceof RunEvent.Deferred
                             : event instanceof RunEvent.Unknown);

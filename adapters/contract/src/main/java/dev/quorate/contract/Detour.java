@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/// A way to a server of this machine that a spec spoils while connections are open. The kernel need not know how to
+/// A way to a server of this machine that a test spoils while connections are open. The kernel need not know how to
 /// lose packets: what matters to a client is that bytes come late, slowly, not at all, or that the connection breaks.
 public final class Detour implements AutoCloseable {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -86,7 +86,7 @@ public final class Detour implements AutoCloseable {
                 Thread.ofVirtual().name("detour there").start(() -> pair.carry(false));
                 Thread.ofVirtual().name("detour back").start(() -> pair.carry(true));
             } catch (IOException _) {
-                // The spec is over, or its server is down.
+                // The test is over, or its server is down.
             }
         }
     }

@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The etcd that specs run: named by the property `quorate.etcd` or the variable `QUORATE_ETCD`, on the
-/// PATH, or where `deploy/etcd-binary` puts it. A second one of the line 3.5, for the specs whose promise
-/// depends on the version, is named by `QUORATE_ETCD_35`; without it there are no specs for that line.
+/// The etcd that tests run: named by the property `quorate.etcd` or the variable `QUORATE_ETCD`, on the
+/// PATH, or where `deploy/etcd-binary` puts it. A second one of the line 3.5, for the tests whose promise
+/// depends on the version, is named by `QUORATE_ETCD_35`; without it there are no tests for that line.
 public final class EtcdBinary {
     private EtcdBinary() {}
 
@@ -37,7 +37,7 @@ public final class EtcdBinary {
                                 + " once, or install etcd-client, or set -Dquorate.etcdctl=/path/to/etcdctl."));
     }
 
-    /// The one that all specs run, and that of 3.5 if it is named.
+    /// The one that all tests run, and that of 3.5 if it is named.
     public static List<Path> all() {
         return Stream.concat(
                         Stream.of(path()),

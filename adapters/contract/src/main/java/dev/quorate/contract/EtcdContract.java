@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// What an EtcdPort promises on a cluster of three members, of either generation. Each spec has a cluster of
+/// What an EtcdPort promises on a cluster of three members, of either generation. Each test has a cluster of
 /// its own that has been well for more than five seconds and that nobody has touched.
 public abstract class EtcdContract {
     static final Duration DEADLINE = Duration.ofMillis(1500);

@@ -1,4 +1,4 @@
-/// The rehearsal twins, held to the same specs as the adapters.
+/// The rehearsal twins, held to the same tests as the adapters.
 @NullMarked
 package dev.quorate.contract;
 

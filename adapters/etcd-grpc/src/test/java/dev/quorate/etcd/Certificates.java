@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A certificate authority for one spec, made with the `openssl` of this machine, and what it signs.
+/// A certificate authority for one test, made with the `openssl` of this machine, and what it signs.
 final class Certificates {
     private final Path directory;
 

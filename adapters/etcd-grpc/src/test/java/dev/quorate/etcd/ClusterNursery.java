@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// Clusters of three that were started ahead of the specs that will break them: etcd takes no add in its
+/// Clusters of three that were started ahead of the tests that will break them: etcd takes no add in its
 /// first five seconds, and that waiting is done once for all.
 final class ClusterNursery implements AutoCloseable {
     private static final int AHEAD = 6;
@@ -46,7 +46,7 @@ final class ClusterNursery implements AutoCloseable {
         return oldest.cluster();
     }
 
-    /// What a spec has broken does no work for the others.
+    /// What a test has broken does no work for the others.
     void leave(RealCluster cluster) {
         taken.remove(cluster);
         cluster.close();

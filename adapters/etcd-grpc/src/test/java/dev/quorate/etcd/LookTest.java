@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /// What one look sees of members that are neither simply well nor simply dead, and how long it takes. The
-/// specs share a cluster and leave it well.
+/// tests share a cluster and leave it well.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LookTest {
     private static final Duration DEADLINE = Duration.ofSeconds(3);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What we predict of etcd's verdict is what etcd says, on 3.4 and on every other etcd that is named to
-/// these specs. Each situation is a cluster of its own that is walked from its first row to its last: first
+/// these tests. Each situation is a cluster of its own that is walked from its first row to its last: first
 /// what is refused, for a refusal changes nothing. What a row adds is taken away again, unless it says `to
 /// stay`.
 ///

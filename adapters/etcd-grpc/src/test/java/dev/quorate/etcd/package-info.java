@@ -1,4 +1,4 @@
-/// Specs of the etcd adapter, on real etcd processes. Nothing here talks to a cluster that it did not start.
+/// Tests of the etcd adapter, on real etcd processes. Nothing here talks to a cluster that it did not start.
 @NullMarked
 package dev.quorate.etcd;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Reading a log over a real sshd whose commands answer as a spec says.
+/// Reading a log over a real sshd whose commands answer as a test says.
 final class LogsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(1200);

@@ -25,7 +25,7 @@ import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.command.Command;
 import org.apache.sshd.server.session.ServerSession;
 
-/// A host whose sshd is real, on a port of the loopback, and whose commands answer as a spec says.
+/// A host whose sshd is real, on a port of the loopback, and whose commands answer as a test says.
 final class ScriptedHost implements AutoCloseable {
     static final Address ADDRESS = new Address("127.0.0.1");
 
@@ -255,7 +255,7 @@ final class ScriptedHost implements AutoCloseable {
                 try {
                     behavior.run(shell);
                 } catch (IOException e) {
-                    // The client is gone, which many specs want.
+                    // The client is gone, which many tests want.
                 }
             });
         }

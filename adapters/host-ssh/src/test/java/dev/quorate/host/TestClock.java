@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 
-/// Always the same time, unless a spec lets some pass; pauses are short.
+/// Always the same time, unless a test lets some pass; pauses are short.
 final class TestClock implements Clock {
     private volatile Instant now = Instant.parse("2026-11-22T15:37:08Z");
 

@@ -1,4 +1,4 @@
-/// Specs of votes and rulings.
+/// Tests of votes and rulings.
 @NullMarked
 package dev.quorate.core.approval;
 

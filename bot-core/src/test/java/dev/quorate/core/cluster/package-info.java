@@ -1,4 +1,4 @@
-/// Specs of the nouns of etcd, and `Scene`, the hand-drawn cluster that other rooms' specs start from.
+/// Tests of the nouns of etcd, and `Scene`, the hand-drawn cluster that other rooms' tests start from.
 @NullMarked
 package dev.quorate.core.cluster;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What typed words mean. The runbooks of this spec plan nothing; only their phrases are read.
+/// What typed words mean. The runbooks of this test plan nothing; only their phrases are read.
 class GrammarTest {
     private record Named(String name, Phrase phrase, String summary) implements Runbook {
         @Override

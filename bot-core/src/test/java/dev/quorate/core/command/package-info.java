@@ -1,4 +1,4 @@
-/// Specs of the grammar.
+/// Tests of the grammar.
 @NullMarked
 package dev.quorate.core.command;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Everything as bare text, so that specs can tell what is what.
+/// Everything as bare text, so that tests can tell what is what.
 final class PlainRendering implements Rendering<String> {
     private boolean hidesSteps;
     private int cards;

@@ -1,4 +1,4 @@
-/// Specs of the shell's parts that need no runbook.
+/// Tests of the shell's parts that need no runbook.
 @NullMarked
 package dev.quorate.core.engine;
 

@@ -1,4 +1,4 @@
-/// Specs of what people are told.
+/// Tests of what people are told.
 @NullMarked
 package dev.quorate.core.notice;
 

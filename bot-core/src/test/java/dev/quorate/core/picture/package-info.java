@@ -1,4 +1,4 @@
-/// Specs of the quorum through time, dot by dot.
+/// Tests of the quorum through time, dot by dot.
 @NullMarked
 package dev.quorate.core.picture;
 

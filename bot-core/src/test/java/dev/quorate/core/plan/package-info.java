@@ -1,4 +1,4 @@
-/// Specs of plans, their canonical text, targets and checks; `Plans` is the plan that other rooms' specs walk.
+/// Tests of plans, their canonical text, targets and checks; `Plans` is the plan that other rooms' tests walk.
 @NullMarked
 package dev.quorate.core.plan;
 

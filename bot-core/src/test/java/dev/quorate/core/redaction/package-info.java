@@ -1,4 +1,4 @@
-/// Specs of what is hidden. Every secret in them is made up.
+/// Tests of what is hidden. Every secret in them is made up.
 @NullMarked
 package dev.quorate.core.redaction;
 

@@ -1,4 +1,4 @@
-/// Specs of the rehearsal cluster beyond what the contracts of its ports say.
+/// Tests of the rehearsal cluster beyond what the contracts of its ports say.
 @NullMarked
 package dev.quorate.core.rehearsal;
 

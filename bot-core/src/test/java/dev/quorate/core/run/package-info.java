@@ -1,4 +1,4 @@
-/// Specs of the fold of a run's events, of what comes next, and of drift.
+/// Tests of the fold of a run's events, of what comes next, and of drift.
 @NullMarked
 package dev.quorate.core.run;
 

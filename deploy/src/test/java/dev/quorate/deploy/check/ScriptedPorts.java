@@ -40,7 +40,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// A cluster of three healthy members on three hosts, for specs to spoil. It refuses every change.
+/// A cluster of three healthy members on three hosts, for tests to spoil. It refuses every change.
 final class ScriptedPorts implements EtcdPort, HostPort {
     private static final Instant AT = Instant.parse("2026-11-22T02:11:42Z");
 

@@ -1,4 +1,4 @@
-/// Specs of the checkup: what it finds, and what it says to do.
+/// Tests of the checkup: what it finds, and what it says to do.
 @NullMarked
 package dev.quorate.deploy.check;
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/// A folder with a configuration that is right and every file it names, for specs to break.
+/// A folder with a configuration that is right and every file it names, for tests to break.
 public record ConfigurationFolder(Path folder) {
     /// As in the operator's manual; every key that exists is in it.
     public static final String WHOLE = """

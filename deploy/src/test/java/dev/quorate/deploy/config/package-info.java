@@ -1,4 +1,4 @@
-/// Specs of the configuration: what it reads, and the one line that it says about everything else.
+/// Tests of the configuration: what it reads, and the one line that it says about everything else.
 @NullMarked
 package dev.quorate.deploy.config;
 

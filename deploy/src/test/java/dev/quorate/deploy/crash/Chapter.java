@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// All stories of one incident, and how they are told in tables.
-record Chapter(Incident incident, Story undisturbed, List<Story> stories, Duration took) {
+record Chapter(Operation incident, Story undisturbed, List<Story> stories, Duration took) {
     static final String HEAD = """
         | incident | events | acts | stories | kills | kills before the act arrived | double kills | parks | ends | done twice | events lost | wrong | s |
         | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |

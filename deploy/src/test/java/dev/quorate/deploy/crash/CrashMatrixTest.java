@@ -30,18 +30,18 @@ final class CrashMatrixTest {
         matrix = new Matrix(folder);
     }
 
-    static Stream<Incident> incidents() {
+    static Stream<Operation> incidents() {
         var chosen = System.getProperty("crash.incidents", "");
         return chosen.isEmpty()
-                ? Stream.of(Incident.values())
-                : Stream.of(chosen.split(",", -1)).map(Incident::valueOf);
+                ? Stream.of(Operation.values())
+                : Stream.of(chosen.split(",", -1)).map(Operation::valueOf);
     }
 
     @Tag("crash")
     @ParameterizedTest
     @MethodSource("incidents")
     void a_bot_that_is_killed_or_parked_at_some_moment_is_followed_by_one_that_ends_the_run(
-            Incident incident, @TempDir Path folder) throws Exception {
+            Operation incident, @TempDir Path folder) throws Exception {
         areWell(incident, folder, Fates::sample);
     }
 
@@ -49,7 +49,7 @@ final class CrashMatrixTest {
     @ParameterizedTest
     @MethodSource("incidents")
     void a_bot_that_is_killed_or_parked_at_any_moment_is_followed_by_one_that_ends_the_run(
-            Incident incident, @TempDir Path folder) throws Exception {
+            Operation incident, @TempDir Path folder) throws Exception {
         areWell(incident, folder, Fates::all);
     }
 
@@ -57,11 +57,11 @@ final class CrashMatrixTest {
     @ParameterizedTest
     @MethodSource("incidents")
     void a_bot_that_is_killed_at_any_point_of_its_record_is_followed_by_one_that_ends_the_run(
-            Incident incident, @TempDir Path folder) throws Exception {
+            Operation incident, @TempDir Path folder) throws Exception {
         areWell(incident, folder, Fates::points);
     }
 
-    private void areWell(Incident incident, Path folder, Function<Fates, List<Fate>> chosen) throws Exception {
+    private void areWell(Operation incident, Path folder, Function<Fates, List<Fate>> chosen) throws Exception {
         var chapter = matrix.of(incident, folder, chosen);
         System.out.print(Chapter.HEAD + chapter.summary());
         assertThat(chapter.undisturbed().wrongs()).isEmpty();

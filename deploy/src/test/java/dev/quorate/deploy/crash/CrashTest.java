@@ -54,14 +54,14 @@ final class CrashTest {
     void a_counted_vote_does_not_start_a_plan_that_expired_while_nobody_was_there() throws Exception {
         var late = Story.of(
                 Image.ours(),
-                new StateFolder(folder, Incident.REPLACE_DEAD),
+                new StateFolder(folder, Operation.REPLACE_DEAD),
                 Fate.killedAt(4).awayFor(Duration.ofHours(1)));
         assertThat(late.lastHalts()).endsWith("before 4 Closed expired", "after 4 Closed expired");
         assertThat(late.changes()).isEmpty();
     }
 
     private Story ends(Fate fate, String moment) throws IOException, InterruptedException {
-        var story = Story.of(Image.ours(), new StateFolder(folder, Incident.REPLACE_DEAD), fate);
+        var story = Story.of(Image.ours(), new StateFolder(folder, Operation.REPLACE_DEAD), fate);
         assertThat(story.moments()).isEqualTo(List.of(moment));
         assertThat(story.wrongs()).isEmpty();
         assertThat(story.end()).isEqualTo("done");

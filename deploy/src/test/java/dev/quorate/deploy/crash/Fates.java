@@ -21,7 +21,7 @@ final class Fates {
     private final List<String> moments;
     private final Random random;
 
-    Fates(List<String> moments, Incident incident) {
+    Fates(List<String> moments, Operation incident) {
         this.moments = List.copyOf(moments);
         this.random = new Random(SEED + incident.name().hashCode());
     }

@@ -25,7 +25,7 @@ final class Matrix implements AutoCloseable {
     }
 
     /// First the run that nobody disturbs, then those that are.
-    Chapter of(Incident incident, Path folder, Function<Fates, List<Fate>> chosen)
+    Chapter of(Operation incident, Path folder, Function<Fates, List<Fate>> chosen)
             throws IOException, InterruptedException, ExecutionException {
         var began = System.nanoTime();
         var undisturbed = Story.of(image, at(folder, "undisturbed", incident), Fate.undisturbed());
@@ -43,7 +43,7 @@ final class Matrix implements AutoCloseable {
         return chapters.getLast();
     }
 
-    private static StateFolder at(Path folder, String name, Incident incident) throws IOException {
+    private static StateFolder at(Path folder, String name, Operation incident) throws IOException {
         return new StateFolder(Files.createDirectory(folder.resolve(name)), incident);
     }
 

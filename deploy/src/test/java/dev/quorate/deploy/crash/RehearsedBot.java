@@ -36,9 +36,9 @@ final class RehearsedBot {
     private final HaltingJournal journal;
     private final ScriptedChat chat = new ScriptedChat("console");
     private final Engine engine;
-    private final Incident incident;
+    private final Operation incident;
 
-    private RehearsedBot(Incident incident, Halts halts, HaltingJournal journal, Store store, HaltingCluster cluster) {
+    private RehearsedBot(Operation incident, Halts halts, HaltingJournal journal, Store store, HaltingCluster cluster) {
         this.incident = incident;
         this.halts = halts;
         this.journal = journal;
@@ -62,7 +62,7 @@ final class RehearsedBot {
     public static void main(String[] arguments) throws Exception {
         var halts = new Halts(System.out);
         System.setOut(System.err);
-        var incident = Incident.valueOf(arguments[1]);
+        var incident = Operation.valueOf(arguments[1]);
         var folder = new StateFolder(Path.of(arguments[0]), incident);
         try (var record = SqliteJournal.open(folder.record())) {
             var clock = new SettableClock(folder.after(Duration.parse(arguments[2]), StateFolder.entries(record)));

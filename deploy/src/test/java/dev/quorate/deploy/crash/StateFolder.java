@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// What outlives a killed bot: the record, and the world that it acted on, where this has happened.
-record StateFolder(Path path, Incident incident) {
+record StateFolder(Path path, Operation incident) {
     private static final Instant BEGINNING = Instant.parse("2026-11-22T02:11:40Z");
     private static final ClusterName NAME = new ClusterName("prod-eu");
 

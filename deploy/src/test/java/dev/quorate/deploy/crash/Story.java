@@ -35,7 +35,7 @@ final class Story {
             story.life(Optional.of(blow));
         }
         story.life(Optional.empty());
-        var aftermath = new Aftermath(folder, story.end);
+        var aftermath = new CrashAudit(folder, story.end);
         story.wrongs.addAll(aftermath.wrongs());
         story.changes = aftermath.changes();
         return story;

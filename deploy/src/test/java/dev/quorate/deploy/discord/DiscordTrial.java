@@ -50,7 +50,7 @@ final class DiscordTrial implements Trial {
 
     private DiscordTrial(FakeDiscord discord) {
         this.discord = discord;
-        Cast.join(discord);
+        DiscordPeople.join(discord);
         List.of(OPS, LAB, SHARED, UNBOUND).forEach(discord::channel);
         discord.stage().guild("900000000000000777");
         discord.stage().channel(UNSERVED, "900000000000000777");
@@ -59,7 +59,7 @@ final class DiscordTrial implements Trial {
         discord.stage().conversationOfOthers(OTHERS);
         discord.stage().answerWithin(Scene.PATIENCE);
         wire = new DiscordWire(discord);
-        scene = new Scene(Cast.roster(), bound());
+        scene = new Scene(DiscordPeople.roster(), bound());
         chat = chat(discord, scene);
         scene.connect(chat);
         chat.start(this::hear);
@@ -132,18 +132,18 @@ final class DiscordTrial implements Trial {
     }
 
     @Override
-    public Cast alice() {
-        return Cast.ALICE;
+    public DiscordPeople alice() {
+        return DiscordPeople.ALICE;
     }
 
     @Override
-    public Cast bob() {
-        return Cast.BOB;
+    public DiscordPeople bob() {
+        return DiscordPeople.BOB;
     }
 
     @Override
-    public Cast carol() {
-        return Cast.CAROL;
+    public DiscordPeople carol() {
+        return DiscordPeople.CAROL;
     }
 
     /// For the room that is to be spoiled at the console: what Discord says of a room is remembered for a minute.
@@ -151,10 +151,10 @@ final class DiscordTrial implements Trial {
     public OpenPlan asked(Speaker asker, String cluster, String channel) {
         var words = "replace member 10.0.1.2 on " + cluster + " because its disk died";
         if (channel.equals(SHARED)) {
-            discord.person(((Cast) asker).id()).writes(channel, "I ask at the console");
+            discord.person(((DiscordPeople) asker).id()).writes(channel, "I ask at the console");
             scene.says(asker.person(), words);
         } else {
-            discord.person(((Cast) asker).id()).mentions(channel, words);
+            discord.person(((DiscordPeople) asker).id()).mentions(channel, words);
         }
         Waiting.until(
                 "the card of " + cluster,
@@ -183,7 +183,7 @@ final class DiscordTrial implements Trial {
 
     @Override
     public void presses(Speaker who, OpenPlan plan, Verb verb) {
-        var person = discord.person(((Cast) who).id());
+        var person = discord.person(((DiscordPeople) who).id());
         var pressed = person.clicks(plan.channel(), plan.card(), verb.word() + ":" + plan.digest());
         if (pressed.awaitAnswer().path("type").asInt() == 9) {
             person.submits(pressed, verb == Verb.ABORT ? Map.of("sure", "abort") : Map.of())
@@ -211,7 +211,7 @@ final class DiscordTrial implements Trial {
     /// Events come in order: whoever heard the last one heard all.
     @Override
     public void settle() {
-        wire.mentions(Cast.CAROL, OPS, "whoami");
+        wire.mentions(DiscordPeople.CAROL, OPS, "whoami");
         var written = wire.written();
         Waiting.until(
                 "all that was written",

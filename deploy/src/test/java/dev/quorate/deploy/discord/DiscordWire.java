@@ -50,8 +50,8 @@ final class DiscordWire implements Wire {
     }
 
     @Override
-    public List<Cast> everybody() {
-        return List.of(Cast.values());
+    public List<DiscordPeople> everybody() {
+        return List.of(DiscordPeople.values());
     }
 
     @Override
@@ -162,6 +162,6 @@ final class DiscordWire implements Wire {
     }
 
     private Person person(Speaker who) {
-        return discord.person(((Cast) who).id());
+        return discord.person(((DiscordPeople) who).id());
     }
 }

@@ -38,10 +38,10 @@ final class FaultsTest {
     @Test
     void deliveries_that_come_twice_broken_connections_refusals_and_lost_answers_leave_one_run_told_once() {
         discord.faults().doubled(true);
-        var plan = trial.asked(Cast.ALICE, "busy", DiscordTrial.OPS);
+        var plan = trial.asked(DiscordPeople.ALICE, "busy", DiscordTrial.OPS);
         trial.scene().cluster("busy").hold();
         discord.cutSockets();
-        discord.person(Cast.BOB.id()).mentions(DiscordTrial.OPS, "approve " + plan.digest());
+        discord.person(DiscordPeople.BOB.id()).mentions(DiscordTrial.OPS, "approve " + plan.digest());
         trial.scene().awaits(plan, RunState.RUNNING);
         discord.reconnect();
         discord.faults().slowDown(4, 0.3);
@@ -63,7 +63,7 @@ final class FaultsTest {
 
     @Test
     void a_run_that_nobody_in_discord_could_follow_is_told_there_afterwards() {
-        var plan = trial.asked(Cast.BOB, "delta", DiscordTrial.SHARED);
+        var plan = trial.asked(DiscordPeople.BOB, "delta", DiscordTrial.SHARED);
         discord.faults().outage(true);
         discord.cutSockets();
         trial.scene().says("carol", "approve " + plan.digest() + " on delta");

@@ -30,7 +30,7 @@ final class UnreadCardsTest {
 
     @Test
     void whoever_sees_no_embeds_reads_the_steps_the_risk_and_the_arithmetic() {
-        var plan = trial.asked(Cast.ALICE, "alpha", DiscordTrial.OPS);
+        var plan = trial.asked(DiscordPeople.ALICE, "alpha", DiscordTrial.OPS);
         var card = discord.message(plan.channel(), plan.card()).orElseThrow();
         assertThat(FakeDiscord.readsWithoutEmbeds(card))
                 .startsWith("**Waiting for approval: replace member 10.0.1.2")
@@ -40,7 +40,7 @@ final class UnreadCardsTest {
 
     @Test
     void a_card_that_was_deleted_is_posted_again_and_votes_count_from_then_on() {
-        var plan = trial.asked(Cast.ALICE, "alpha", DiscordTrial.OPS);
+        var plan = trial.asked(DiscordPeople.ALICE, "alpha", DiscordTrial.OPS);
         discord.stage().deleteMessage(plan.channel(), plan.card());
         approves(plan);
         Waiting.until("a refusal", Scene.PATIENCE, () -> has(plan, RunEvent.VoteRefused.class));
@@ -62,7 +62,7 @@ final class UnreadCardsTest {
     }
 
     private void approves(OpenPlan plan) {
-        discord.person(Cast.CAROL.id()).mentions(plan.channel(), "approve " + plan.digest());
+        discord.person(DiscordPeople.CAROL.id()).mentions(plan.channel(), "approve " + plan.digest());
     }
 
     private boolean has(OpenPlan plan, Class<? extends RunEvent> event) {

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// Both ports of a cluster whose acts can be held up, so that a run stands in the middle of a step while a spec
+/// Both ports of a cluster whose acts can be held up, so that a run stands in the middle of a step while a test
 /// looks at what people say to it.
 public record HeldCluster(SimulatedCluster cluster, AtomicBoolean held) implements EtcdPort, HostPort {
     private static final Duration LONGEST = Duration.ofMinutes(5);

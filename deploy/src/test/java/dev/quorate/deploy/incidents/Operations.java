@@ -26,13 +26,13 @@ final class Operations {
 
     private final HeapPeak heap = new HeapPeak();
     private final List<Incident> incidents;
-    private final ServedBot bot;
+    private final BotWithBothChats bot;
     private final Votes votes;
     private final long began = System.nanoTime();
 
     private Operations(int count, Path record) throws InterruptedException {
         incidents = IntStream.range(0, count + DRILLS).mapToObj(Incident::new).toList();
-        bot = new ServedBot(incidents, record, ACT);
+        bot = new BotWithBothChats(incidents, record, ACT);
         votes = new Votes(bot);
     }
 
@@ -52,7 +52,7 @@ final class Operations {
         await("all under way", () -> running() == incidents.size());
         bot.letGo();
         print("busy", votes.all(proposed, BETWEEN_VOTES, (incident, run) -> votes.say(incident, run, 2)));
-        try (var flood = Flood.begun(bot.slack(), incidents.getFirst().slackRoom())) {
+        try (var flood = CommandFlood.begun(bot.slack(), incidents.getFirst().slackRoom())) {
             print("flooded", votes.all(proposed, BETWEEN_VOTES, (incident, run) -> votes.say(incident, run, 3)));
             figure("runs under way after the last vote", running());
             await(

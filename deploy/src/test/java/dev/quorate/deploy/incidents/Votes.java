@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /// People who decide, many at once, and how long each waits for the acknowledgement, as the chat measures it.
-record Votes(ServedBot bot) {
+record Votes(BotWithBothChats bot) {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /// What somebody does about a run; hands back what the chat measured.

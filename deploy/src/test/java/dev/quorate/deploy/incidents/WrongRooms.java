@@ -15,12 +15,12 @@ final class WrongRooms {
     private static final Pattern NAME = Pattern.compile("incident-\\d{3}");
     private static final Pattern RUN = Pattern.compile("\\d{8}-\\d{6}-[0-9a-f]{4,}");
 
-    private final ServedBot bot;
+    private final BotWithBothChats bot;
     private final Map<String, String> clusterOfRun;
     private final List<String> wrong = new ArrayList<>();
     private int bodies;
 
-    WrongRooms(ServedBot bot, List<Progress> runs) {
+    WrongRooms(BotWithBothChats bot, List<Progress> runs) {
         this.bot = bot;
         clusterOfRun = runs.stream()
                 .collect(Collectors.toMap(

@@ -30,7 +30,7 @@ final class FaultsLabTest {
 
     /// A run that bob has approved, up to a moment of it.
     private interface Story {
-        void goesOn(Bot bot, RunRecord record) throws InterruptedException;
+        void goesOn(BotProcess bot, RunRecord record) throws InterruptedException;
     }
 
     @BeforeEach
@@ -40,7 +40,7 @@ final class FaultsLabTest {
 
     @Test
     void a_bot_whose_disk_takes_no_more_ends_and_goes_on_when_it_is_started_on_a_good_one() throws Exception {
-        var aftermath = new Aftermath();
+        var aftermath = new MembershipAudit();
         at(KillPoint.FENCE_INTENDED, (bot, record) -> {
             bot.mayWriteUpTo(BYTES);
             var ended = bot.end(SOON);
@@ -77,7 +77,7 @@ final class FaultsLabTest {
     @Test
     @Tag("patient")
     void a_survivor_that_is_cut_off_stops_the_run_and_retry_goes_on_when_it_is_back() throws Exception {
-        var aftermath = new Aftermath();
+        var aftermath = new MembershipAudit();
         at(KillPoint.REMOVE_ACTED, (bot, record) -> {
             Lab.hurt(3, "partition");
             assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
@@ -94,7 +94,7 @@ final class FaultsLabTest {
     @Test
     @Tag("patient")
     void a_unit_that_does_not_come_up_is_put_before_a_person_and_retry_goes_on_when_it_does() throws Exception {
-        var aftermath = new Aftermath();
+        var aftermath = new MembershipAudit();
         at(KillPoint.ADD_INTENDED, (bot, record) -> {
             Lab.on(
                     2,
@@ -123,7 +123,7 @@ final class FaultsLabTest {
     }
 
     private void at(KillPoint point, Story story) throws InterruptedException {
-        try (var bot = Bot.in(folder, Map.of())) {
+        try (var bot = BotProcess.in(folder, Map.of())) {
             Lab.killSecond();
             var digest = bot.asked();
             try (var record = new RunRecord(bot.store());

@@ -25,7 +25,7 @@ final class Lab {
 
     private Lab() {}
 
-    /// The checkout, found from where the specs run.
+    /// The checkout, found from where the tests run.
     static Path checkout() {
         var at = Path.of("").toAbsolutePath();
         while (!Files.isExecutable(at.resolve("deploy/lab"))) {
@@ -37,7 +37,7 @@ final class Lab {
         return at;
     }
 
-    /// Three new hosts with a new cluster: cheaper, and surer, than mending whatever the spec before has left.
+    /// Three new hosts with a new cluster: cheaper, and surer, than mending whatever the test before has left.
     static void renew() throws InterruptedException {
         lab("down");
         lab("up", String.valueOf(HOSTS));

@@ -42,8 +42,8 @@ final class LostAnswerLabTest {
 
     private static boolean isLostAndFound(boolean leader, Path folder) throws InterruptedException {
         Lab.renew();
-        var aftermath = new Aftermath();
-        try (var bot = Bot.in(folder, Map.of())) {
+        var aftermath = new MembershipAudit();
+        try (var bot = BotProcess.in(folder, Map.of())) {
             Lab.killSecond();
             var digest = bot.asked();
             try (var record = new RunRecord(bot.store());

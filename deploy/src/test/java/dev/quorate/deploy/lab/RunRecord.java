@@ -59,7 +59,7 @@ final class RunRecord implements AutoCloseable {
         return progress().state();
     }
 
-    /// The record as `quorate record show` prints it, without what hosts said: for whoever reads why a spec
+    /// The record as `quorate record show` prints it, without what hosts said: for whoever reads why a test
     /// failed.
     @Override
     public String toString() {

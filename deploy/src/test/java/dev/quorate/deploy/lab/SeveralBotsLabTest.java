@@ -41,7 +41,7 @@ final class SeveralBotsLabTest {
     void whoever_leads_may_stand_still_or_die_and_nothing_is_done_twice(Holdups holdups, @TempDir Path folder)
             throws InterruptedException {
         Lab.renew();
-        var aftermath = new Aftermath();
+        var aftermath = new MembershipAudit();
         try (var database = PostgresServer.in(folder);
                 var ada = Contender.in(folder, "ada", database);
                 var bob = Contender.in(folder, "bob", database)) {

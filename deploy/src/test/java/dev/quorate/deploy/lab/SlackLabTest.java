@@ -66,8 +66,8 @@ final class SlackLabTest {
     }
 
     private void isFoundGood() throws InterruptedException {
-        try (var check =
-                Bot.quorate("check", "--config", folder.resolve("quorate.yaml").toString())) {
+        try (var check = BotProcess.quorate(
+                "check", "--config", folder.resolve("quorate.yaml").toString())) {
             assertThat(check.end(SlackRoom.SOON).text())
                     .contains(
                             "slack: app token: Socket Mode may be used",

@@ -1,4 +1,4 @@
-/// Specs of who is who: the people of a configuration file, known by several accounts each, at the whole engine.
+/// Tests of who is who: the people of a configuration file, known by several accounts each, at the whole engine.
 @NullMarked
 package dev.quorate.deploy.people;
 

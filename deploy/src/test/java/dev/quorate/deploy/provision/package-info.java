@@ -1,4 +1,4 @@
-/// Specs of the files that set up etcd on hosts: how they are read, and what is said of them.
+/// Tests of the files that set up etcd on hosts: how they are read, and what is said of them.
 @NullMarked
 package dev.quorate.deploy.provision;
 

@@ -1,4 +1,4 @@
-/// Specs of the record's two views.
+/// Tests of the record's two views.
 @NullMarked
 package dev.quorate.deploy.record;
 

@@ -21,7 +21,7 @@ final class HiddenStepsTest {
         try (var stage = Stage.opened()) {
             stage.slack().faults().only("files.getUploadURLExternal");
             stage.slack().faults().serverErrors(Integer.MAX_VALUE);
-            var plan = stage.asked(Cast.ALICE, "recover cluster from 10.0.1.1", "lost", Stage.LOST);
+            var plan = stage.asked(SlackPeople.ALICE, "recover cluster from 10.0.1.1", "lost", Stage.LOST);
             assertThat(stage.slack()
                             .message(plan.channel(), plan.card())
                             .orElseThrow()
@@ -29,10 +29,12 @@ final class HiddenStepsTest {
                     .contains("not shown here", "approve-after-reading");
 
             stage.slack()
-                    .person(Cast.BOB.id())
+                    .person(SlackPeople.BOB.id())
                     .writes(plan.channel(), plan.root(), "approve " + plan.brief() + " on lost because I trust it");
-            stage.slack().person(Cast.CAROL.id()).commands(plan.channel(), "approve " + plan.digest() + " on lost");
-            fillsIn(stage, Cast.BOB, plan);
+            stage.slack()
+                    .person(SlackPeople.CAROL.id())
+                    .commands(plan.channel(), "approve " + plan.digest() + " on lost");
+            fillsIn(stage, SlackPeople.BOB, plan);
             stage.settle();
             assertThat(stage.scene().events(plan))
                     .hasSize(4)
@@ -45,10 +47,10 @@ final class HiddenStepsTest {
             assertThat(stage.slack().transcript(plan.channel(), plan.root()))
                     .contains("[file plan-" + plan.brief() + ".txt]");
             stage.slack()
-                    .person(Cast.BOB.id())
+                    .person(SlackPeople.BOB.id())
                     .writes(plan.channel(), plan.root(), "approve " + plan.brief() + " on lost because I have read it");
             stage.settle();
-            fillsIn(stage, Cast.CAROL, plan);
+            fillsIn(stage, SlackPeople.CAROL, plan);
             Waiting.until("the permit", PATIENCE, () -> stage.scene().state(plan) != RunState.WAITING);
 
             assertThat(stage.scene().events(plan))
@@ -58,7 +60,7 @@ final class HiddenStepsTest {
         }
     }
 
-    private static void fillsIn(Stage stage, Cast who, OpenPlan plan) {
+    private static void fillsIn(Stage stage, SlackPeople who, OpenPlan plan) {
         var before = stage.slack().lastView().map(HiddenStepsTest::id);
         var person = stage.slack().person(who.id());
         person.clicks(plan.channel(), plan.card(), "approve-after-reading");

@@ -36,10 +36,10 @@ final class LostRightsInMidRunTest {
     @Test
     void without_a_token_nobody_is_looked_up_and_so_nobody_decides_from_slack() throws Exception {
         try (var stage = Stage.opened()) {
-            var plan = stage.asked(Cast.ALICE, ALPHA, Stage.OPS);
+            var plan = stage.asked(SlackPeople.ALICE, ALPHA, Stage.OPS);
             stage.awaitWhole(plan);
             stage.slack().faults().revoke(FakeSlack.BOT_TOKEN);
-            stage.slack().person(Cast.CAROL.id()).clicks(Stage.OPS, plan.card(), "approve");
+            stage.slack().person(SlackPeople.CAROL.id()).clicks(Stage.OPS, plan.card(), "approve");
             Waiting.until("the refusal", () -> stage.scene().events(plan).getLast() instanceof RunEvent.VoteRefused);
             stage.scene().says("carol", "approve " + plan.brief());
             stage.scene().awaits(plan, RunState.DONE);
@@ -48,7 +48,7 @@ final class LostRightsInMidRunTest {
 
     /// In the middle of the first act.
     private static OpenPlan running(Stage stage) {
-        var plan = stage.asked(Cast.ALICE, ALPHA, Stage.OPS);
+        var plan = stage.asked(SlackPeople.ALICE, ALPHA, Stage.OPS);
         stage.scene().cluster(ALPHA).hold();
         stage.scene().says("carol", "approve " + plan.brief());
         stage.scene().awaits(plan, RunState.RUNNING);

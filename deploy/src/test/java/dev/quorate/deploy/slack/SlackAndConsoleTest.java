@@ -23,10 +23,10 @@ final class SlackAndConsoleTest {
             stage.scene().says("alice", ASK);
             var plan = stage.awaitShown("alpha", Stage.OPS);
 
-            stage.slack().person(Cast.ALICE.id()).clicks(Stage.OPS, plan.card(), "approve");
+            stage.slack().person(SlackPeople.ALICE.id()).clicks(Stage.OPS, plan.card(), "approve");
             stage.settle();
             assertThat(stage.scene().events(plan)).last().isInstanceOf(RunEvent.VoteRefused.class);
-            stage.slack().person(Cast.CAROL.id()).clicks(Stage.OPS, plan.card(), "approve");
+            stage.slack().person(SlackPeople.CAROL.id()).clicks(Stage.OPS, plan.card(), "approve");
 
             assertThat(stage.scene().atTheConsole(RunState.DONE))
                     .filteredOn(Notice.VoteCast.class::isInstance)
@@ -41,7 +41,7 @@ final class SlackAndConsoleTest {
     @Test
     void asked_for_in_slack_it_is_approved_at_the_console() throws Exception {
         try (var stage = Stage.opened()) {
-            var plan = stage.asked(Cast.ALICE, "alpha", Stage.OPS);
+            var plan = stage.asked(SlackPeople.ALICE, "alpha", Stage.OPS);
             assertThat(stage.scene().atTheConsole(RunState.WAITING)).hasSize(1);
 
             stage.scene().says("alice", "approve " + plan.brief());

@@ -26,8 +26,8 @@ final class SlackWire implements Wire {
     }
 
     @Override
-    public List<Cast> everybody() {
-        return List.of(Cast.values());
+    public List<SlackPeople> everybody() {
+        return List.of(SlackPeople.values());
     }
 
     @Override
@@ -108,7 +108,7 @@ final class SlackWire implements Wire {
     @Override
     public Optional<String> pretends(Speaker who, Verb verb, OpenPlan plan, int way) {
         var said = object("{\"type\":\"app_mention\",\"ts\":\"" + NOWHERE + "\",\"team\":\"" + FakeSlack.TEAM + "\"}");
-        said.addProperty("user", ((Cast) who).id());
+        said.addProperty("user", ((SlackPeople) who).id());
         said.addProperty("channel", plan.channel());
         said.addProperty("text", "<@" + FakeSlack.BOT_USER + "> " + verb.of(plan.digest()));
         switch (way) {
@@ -142,6 +142,6 @@ final class SlackWire implements Wire {
     }
 
     private Person person(Speaker who) {
-        return slack.person(((Cast) who).id());
+        return slack.person(((SlackPeople) who).id());
     }
 }

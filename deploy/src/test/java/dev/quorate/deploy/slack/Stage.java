@@ -38,10 +38,10 @@ final class Stage implements Trial {
 
     private Stage(FakeSlack slack) {
         this.slack = slack;
-        Cast.join(slack);
-        List.of(OPS, LAB, SHARED, LOST, UNBOUND).forEach(channel -> slack.channel(channel, Cast.ids()));
+        SlackPeople.join(slack);
+        List.of(OPS, LAB, SHARED, LOST, UNBOUND).forEach(channel -> slack.channel(channel, SlackPeople.ids()));
         wire = new SlackWire(slack);
-        scene = new Scene(Cast.roster(), bound());
+        scene = new Scene(SlackPeople.roster(), bound());
         var settings = new Settings(
                 slack.apiUrl(),
                 new Token(FakeSlack.BOT_TOKEN),
@@ -100,27 +100,27 @@ final class Stage implements Trial {
     }
 
     @Override
-    public Cast alice() {
-        return Cast.ALICE;
+    public SlackPeople alice() {
+        return SlackPeople.ALICE;
     }
 
     @Override
-    public Cast bob() {
-        return Cast.BOB;
+    public SlackPeople bob() {
+        return SlackPeople.BOB;
     }
 
     @Override
-    public Cast carol() {
-        return Cast.CAROL;
+    public SlackPeople carol() {
+        return SlackPeople.CAROL;
     }
 
     @Override
     public OpenPlan asked(Speaker asker, String cluster, String channel) {
         var words = "replace member 10.0.1.2 on " + cluster + " because its disk died";
-        return asked((Cast) asker, words, cluster, channel);
+        return asked((SlackPeople) asker, words, cluster, channel);
     }
 
-    OpenPlan asked(Cast asker, String words, String cluster, String channel) {
+    OpenPlan asked(SlackPeople asker, String words, String cluster, String channel) {
         slack.person(asker.id()).mentions(channel, words);
         return awaitShown(cluster, channel);
     }
@@ -149,7 +149,7 @@ final class Stage implements Trial {
 
     @Override
     public void presses(Speaker who, OpenPlan plan, Verb verb) {
-        slack.person(((Cast) who).id()).clicks(plan.channel(), plan.card(), verb.word());
+        slack.person(((SlackPeople) who).id()).clicks(plan.channel(), plan.card(), verb.word());
     }
 
     @Override

@@ -30,10 +30,10 @@ final class UnreadPlansTest {
 
     @Test
     void a_card_that_was_deleted_is_posted_again_and_votes_count_from_then_on() {
-        var plan = stage.asked(Cast.ALICE, "alpha", Stage.OPS);
+        var plan = stage.asked(SlackPeople.ALICE, "alpha", Stage.OPS);
         stage.awaitWhole(plan);
         stage.slack().delete(plan.channel(), plan.card());
-        types(Cast.CAROL, plan, "");
+        types(SlackPeople.CAROL, plan, "");
         assertThat(refusal(plan))
                 .contains("Not all of plan " + plan.brief() + " can be read here", "does not stand there any more");
         assertThat(stage.scene().acts()).isEmpty();
@@ -41,7 +41,7 @@ final class UnreadPlansTest {
         Waiting.until("a new card", PATIENCE, () -> !card(plan).equals(plan.card()));
         stage.awaitWhole(plan);
         assertThat(stage.slack().transcript(plan.channel())).contains("Waiting for approval: replace member 10.0.1.2");
-        types(Cast.CAROL, plan, "");
+        types(SlackPeople.CAROL, plan, "");
         Waiting.until("the permit", PATIENCE, () -> stage.scene().state(plan) != RunState.WAITING);
         assertThat(stage.slack().violations()).isEmpty();
     }
@@ -49,7 +49,7 @@ final class UnreadPlansTest {
     @Test
     void the_file_of_a_long_plan_counts_once_it_appears_in_the_thread() {
         stage.slack().hidesFiles(true);
-        var plan = stage.asked(Cast.ALICE, "recover cluster from 10.0.1.1", "lost", Stage.LOST);
+        var plan = stage.asked(SlackPeople.ALICE, "recover cluster from 10.0.1.1", "lost", Stage.LOST);
         Waiting.until(
                 "the file",
                 PATIENCE,
@@ -57,32 +57,32 @@ final class UnreadPlansTest {
                         .memo("slack", "whole/" + plan.run())
                         .filter(where -> !where.equals("nowhere"))
                         .isPresent());
-        types(Cast.BOB, plan, " on lost because I trust it");
+        types(SlackPeople.BOB, plan, " on lost because I trust it");
         assertThat(refusal(plan)).contains("Slack took the file with all of it and does not show it yet");
 
         stage.slack().hidesFiles(false);
         stage.awaitWhole(plan);
-        types(Cast.BOB, plan, " on lost because I have read it");
+        types(SlackPeople.BOB, plan, " on lost because I have read it");
         has(plan, RunEvent.Voted.class::isInstance);
         assertThat(stage.slack().violations()).isEmpty();
     }
 
     @Test
     void nobody_approves_while_slack_does_not_say_whether_the_plan_still_stands_there() {
-        var plan = stage.asked(Cast.ALICE, "alpha", Stage.OPS);
+        var plan = stage.asked(SlackPeople.ALICE, "alpha", Stage.OPS);
         stage.awaitWhole(plan);
         stage.slack().faults().only("conversations.replies");
         stage.slack().faults().serverErrors(1);
-        types(Cast.BOB, plan, "");
+        types(SlackPeople.BOB, plan, "");
         assertThat(refusal(plan)).contains("Slack does not answer whether it still stands there");
         Waiting.until("a vote that counts", PATIENCE, () -> {
-            types(Cast.BOB, plan, "");
+            types(SlackPeople.BOB, plan, "");
             stage.settle();
             return stage.scene().events(plan).stream().anyMatch(RunEvent.Voted.class::isInstance);
         });
     }
 
-    private void types(Cast who, OpenPlan plan, String more) {
+    private void types(SlackPeople who, OpenPlan plan, String more) {
         stage.slack().person(who.id()).mentions(plan.channel(), "approve " + plan.brief() + more);
     }
 

@@ -46,7 +46,7 @@ final class WhereToAskTest {
         preview replace member 10.0.1.2 on alpha | nobody is asked
         """)
     void questions_are_answered_in_a_direct_message(String question, String answer) {
-        assertThat(answered(Cast.ALICE, question)).contains(answer);
+        assertThat(answered(SlackPeople.ALICE, question)).contains(answer);
         assertNothingHappened();
     }
 
@@ -63,7 +63,7 @@ final class WhereToAskTest {
                 "abort on alpha"
             })
     void what_others_have_to_see_is_sent_to_the_room_of_the_cluster(String word) {
-        assertThat(answered(Cast.ALICE, word))
+        assertThat(answered(SlackPeople.ALICE, word))
                 .contains("Between the two of us I only answer questions", "Go to the cluster's room:")
                 .contains("alpha in slack:" + Stage.OPS, "gamma in slack:" + Stage.LAB);
         assertNothingHappened();
@@ -71,24 +71,24 @@ final class WhereToAskTest {
 
     @Test
     void with_several_clusters_a_direct_message_says_which_there_are() {
-        assertThat(answered(Cast.ALICE, "health")).contains("Say which with on CLUSTER", "alpha", "gamma");
+        assertThat(answered(SlackPeople.ALICE, "health")).contains("Say which with on CLUSTER", "alpha", "gamma");
     }
 
     @Test
     void a_plan_that_waits_can_be_neither_approved_nor_denied_in_a_direct_message() {
-        var plan = stage.asked(Cast.ALICE, "alpha", Stage.OPS);
+        var plan = stage.asked(SlackPeople.ALICE, "alpha", Stage.OPS);
         for (var word : List.of("approve " + plan.brief(), "deny " + plan.digest() + " because no")) {
-            assertThat(answered(Cast.BOB, word)).contains("Between the two of us");
+            assertThat(answered(SlackPeople.BOB, word)).contains("Between the two of us");
         }
         assertThat(stage.scene().events(plan)).hasOnlyElementsOfType(RunEvent.Proposed.class);
-        assertThat(answered(Cast.BOB, "status")).contains(plan.brief(), "waiting");
+        assertThat(answered(SlackPeople.BOB, "status")).contains(plan.brief(), "waiting");
     }
 
     @Test
     void a_channel_without_a_cluster_says_so_and_what_to_do() {
         for (var word : List.of("health", "replace member 10.0.1.2")) {
-            stage.slack().person(Cast.ALICE.id()).mentions(Stage.UNBOUND, word);
-            assertThat(heard(Cast.ALICE, Stage.UNBOUND))
+            stage.slack().person(SlackPeople.ALICE.id()).mentions(Stage.UNBOUND, word);
+            assertThat(heard(SlackPeople.ALICE, Stage.UNBOUND))
                     .contains("No cluster is bound to this room", "slack:" + Stage.UNBOUND, "rooms");
         }
         assertNothingHappened();
@@ -96,24 +96,29 @@ final class WhereToAskTest {
 
     @Test
     void somebody_unknown_learns_in_a_room_who_has_to_add_what() {
-        stage.slack().person(Cast.NOBODY.id()).mentions(Stage.OPS, "replace member 10.0.1.2 on alpha because I say so");
-        assertThat(heard(Cast.NOBODY, Stage.OPS))
-                .contains("I do not know who slack:" + Cast.NOBODY.id(), "slack: " + Cast.NOBODY.id(), "people");
+        stage.slack()
+                .person(SlackPeople.NOBODY.id())
+                .mentions(Stage.OPS, "replace member 10.0.1.2 on alpha because I say so");
+        assertThat(heard(SlackPeople.NOBODY, Stage.OPS))
+                .contains(
+                        "I do not know who slack:" + SlackPeople.NOBODY.id(),
+                        "slack: " + SlackPeople.NOBODY.id(),
+                        "people");
         assertNothingHappened();
     }
 
     @Test
     void somebody_unknown_learns_nothing_of_a_cluster_in_a_direct_message() {
-        assertThat(answered(Cast.NOBODY, "health on alpha"))
+        assertThat(answered(SlackPeople.NOBODY, "health on alpha"))
                 .contains("I do not know who")
                 .doesNotContain("10.0.1.");
-        assertThat(answered(Cast.NOBODY, "help")).contains("approve PLAN");
+        assertThat(answered(SlackPeople.NOBODY, "help")).contains("approve PLAN");
     }
 
     /// Though the configuration lists them among the approvers.
     @ParameterizedTest
     @EnumSource(names = {"GUEST", "CHANNEL_GUEST", "PARTNER"})
-    void guests_ask_for_no_plan_in_words_or_by_command(Cast guest) {
+    void guests_ask_for_no_plan_in_words_or_by_command(SlackPeople guest) {
         var words = "replace member 10.0.1.2 on alpha because its disk died";
         stage.slack().person(guest.id()).mentions(Stage.OPS, words);
         stage.slack().person(guest.id()).commands(Stage.OPS, words);
@@ -129,19 +134,20 @@ final class WhereToAskTest {
     void people_of_another_workspace_are_told_once_that_nothing_is_decided_with_them() {
         stage.spoil();
         for (var time = 0; time < 3; time++) {
-            stage.slack().person(Cast.FOREIGNER.id()).mentions(Stage.SHARED, "replace member 10.0.1.2 on delta");
+            stage.slack().person(SlackPeople.FOREIGNER.id()).mentions(Stage.SHARED, "replace member 10.0.1.2 on delta");
         }
         stage.settle();
-        assertThat(heard(Cast.FOREIGNER, Stage.SHARED)).contains("This Slack account belongs to another workspace.");
-        assertThat(whispers(Cast.FOREIGNER, Stage.SHARED)).hasSize(1);
+        assertThat(heard(SlackPeople.FOREIGNER, Stage.SHARED))
+                .contains("This Slack account belongs to another workspace.");
+        assertThat(whispers(SlackPeople.FOREIGNER, Stage.SHARED)).hasSize(1);
         assertNothingHappened();
     }
 
     @Test
     void our_own_people_are_told_why_a_channel_that_others_read_does_nothing() {
         stage.spoil();
-        stage.slack().person(Cast.ALICE.id()).mentions(Stage.SHARED, "replace member 10.0.1.2 on delta");
-        assertThat(heard(Cast.ALICE, Stage.SHARED))
+        stage.slack().person(SlackPeople.ALICE.id()).mentions(Stage.SHARED, "replace member 10.0.1.2 on delta");
+        assertThat(heard(SlackPeople.ALICE, Stage.SHARED))
                 .contains("This channel is shared with another organization", "a channel of this workspace alone");
         assertNothingHappened();
     }
@@ -151,15 +157,15 @@ final class WhereToAskTest {
     @ValueSource(strings = {"replace member 10.0.1.2 on delta because its disk died", "members on delta", "status"})
     void a_command_in_a_channel_that_others_read_plans_and_tells_nothing(String words) {
         stage.spoil();
-        stage.slack().person(Cast.ALICE.id()).commands(Stage.SHARED, words);
-        assertThat(heard(Cast.ALICE, Stage.SHARED))
+        stage.slack().person(SlackPeople.ALICE.id()).commands(Stage.SHARED, words);
+        assertThat(heard(SlackPeople.ALICE, Stage.SHARED))
                 .contains("This channel is shared with another organization", "a channel of this workspace alone")
                 .doesNotContain("10.0.1.");
         assertNothingHappened();
     }
 
     /// Says it to the bot alone; everything that the bot has answered there since.
-    private String answered(Cast who, String words) {
+    private String answered(SlackPeople who, String words) {
         var person = stage.slack().person(who.id());
         var before = said(who, person.directChannel());
         person.writesDirectly(words);
@@ -174,12 +180,12 @@ final class WhereToAskTest {
     }
 
     /// The first thing that this one can read there of the bot.
-    private String heard(Cast who, String channel) {
+    private String heard(SlackPeople who, String channel) {
         Waiting.until("a word to " + who, PATIENCE, () -> !said(who, channel).isEmpty());
         return String.join("\n", said(who, channel));
     }
 
-    private List<String> said(Cast who, String channel) {
+    private List<String> said(SlackPeople who, String channel) {
         if (stage.slack().rooms().stream().noneMatch(channel::equals)) {
             return List.of();
         }
@@ -189,7 +195,7 @@ final class WhereToAskTest {
         return Stream.concat(posted, whispers(who, channel).stream()).toList();
     }
 
-    private List<String> whispers(Cast who, String channel) {
+    private List<String> whispers(SlackPeople who, String channel) {
         return stage.slack().whispers(channel).stream()
                 .filter(whisper -> whisper.get("user").getAsString().equals(who.id()))
                 .map(whisper -> stage.slack().reads(whisper))

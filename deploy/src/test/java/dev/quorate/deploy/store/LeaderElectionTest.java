@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two bots that take turns, each with a clock of its own that goes on when the spec says so.
+/// Two bots that take turns, each with a clock of its own that goes on when the test says so.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LeaderElectionTest {
     private static final Duration LEASE = Duration.ofMinutes(5);
@@ -91,7 +91,7 @@ final class LeaderElectionTest {
                 .hasMessageContaining("cannot be made; write another store-folder");
     }
 
-    /// Whoever pauses goes on when the spec lets him, and finds the time gone by.
+    /// Whoever pauses goes on when the test lets him, and finds the time gone by.
     private static final class HandClock implements Clock {
         private final Semaphore pausing = new Semaphore(0);
         private final Semaphore free = new Semaphore(0);

@@ -99,7 +99,7 @@ final class ReleasedStoreTest {
                 "the run on " + cluster, LONG, () -> newest(journal, cluster).state() == end);
     }
 
-    /// Whoever wants to wait by it waits for ever: the lease is longer than this spec.
+    /// Whoever wants to wait by it waits for ever: the lease is longer than this test.
     private record WithoutPauses() implements Clock {
         @Override
         public Instant now() {

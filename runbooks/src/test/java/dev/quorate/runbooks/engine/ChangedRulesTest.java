@@ -7,7 +7,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class ChangedRulesTest {
     @Test
     void a_plan_that_waits_does_not_run_under_a_rule_that_wants_more_now() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             startsAgain(room, two());
             assertThat(room.awaits(RunState.VOID).text())
@@ -32,7 +32,7 @@ final class ChangedRulesTest {
 
     @Test
     void votes_of_before_do_not_start_a_plan_of_which_the_rule_wants_less_now() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             startsAgain(room, two());
             var plan = room.plan();
             room.reply("bob", "approve " + plan);
@@ -44,7 +44,7 @@ final class ChangedRulesTest {
 
     @Test
     void of_an_approver_who_left_while_a_plan_waits_only_the_vote_goes_and_it_waits_for_another_one() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.groups.put("dave", Set.of("etcd-oncall"));
             startsAgain(room, two());
             var plan = room.plan();
@@ -98,17 +98,17 @@ final class ChangedRulesTest {
         }
     }
 
-    private static void startsAgain(Mailroom room, Rule rule) {
+    private static void startsAgain(OutboxBot room, Rule rule) {
         room.left();
         room.dies();
         room.rule = rule;
         room.returns();
     }
 
-    private static Mailroom stopped() throws InterruptedException {
-        var room = new Mailroom();
+    private static OutboxBot stopped() throws InterruptedException {
+        var room = new OutboxBot();
         var plan = room.plan();
-        room.meddler.before("Fence", () -> {
+        room.interceptor.before("Fence", () -> {
             room.hears(room.said("carol", "stop", Manner.ADDRESSED));
             room.await(letter -> letter.notice().text().contains("asked to stop"));
         });

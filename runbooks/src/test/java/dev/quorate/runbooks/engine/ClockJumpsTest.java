@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,9 +30,9 @@ final class ClockJumpsTest {
     }
 
     private static List<String> acts(int act, Duration by) throws InterruptedException {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
-            room.meddler.beforeAct(act, () -> room.clock.set(by));
+            room.interceptor.beforeAct(act, () -> room.clock.set(by));
             room.reply("bob", "approve " + plan);
             ends(room);
             assertThat(room.texts()).noneMatch(text -> text.matches("(?s).*[ (]-[0-9]+ m?s.*"));
@@ -44,7 +44,7 @@ final class ClockJumpsTest {
 
     /// Done, or it stands still before anything was changed: a snapshot that is older than its plan by the clock
     /// proves nothing. The clock is set right then, and somebody asks anew.
-    private static void ends(Mailroom room) throws InterruptedException {
+    private static void ends(OutboxBot room) throws InterruptedException {
         var end = room.await(letter -> letter.notice() instanceof Notice.RunChanged run
                 && (run.state() == RunState.DONE || run.state() == RunState.NEEDS_PERSON));
         if (end.text().contains("there is no verified snapshot that young")) {
@@ -63,8 +63,8 @@ final class ClockJumpsTest {
     @ParameterizedTest
     @ValueSource(longs = {-3600, -600, -1, 1, 600})
     void a_clock_that_is_set_while_a_plan_is_made_leaves_a_plan_that_runs(long seconds) throws Exception {
-        try (var room = new Mailroom()) {
-            room.meddler.afterLooks(2, () -> room.clock.set(Duration.ofSeconds(seconds)));
+        try (var room = new OutboxBot()) {
+            room.interceptor.afterLooks(2, () -> room.clock.set(Duration.ofSeconds(seconds)));
             var plan = room.plan();
             room.tick();
             room.reply("bob", "approve " + plan);
@@ -75,7 +75,7 @@ final class ClockJumpsTest {
 
     @Test
     void a_clock_that_is_set_back_keeps_no_plan_open() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.tick();
             room.clock.set(TEN_MINUTES.negated());
@@ -88,7 +88,7 @@ final class ClockJumpsTest {
 
     @Test
     void set_back_it_takes_no_time_from_a_plan_either() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.tick();
             room.clock.set(TEN_MINUTES.negated());
@@ -100,7 +100,7 @@ final class ClockJumpsTest {
 
     @Test
     void a_clock_that_is_set_forward_past_the_time_on_its_card_closes_a_plan() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.clock.set(TEN_MINUTES);
             room.clock.advance(Duration.ofMinutes(5));
@@ -112,7 +112,7 @@ final class ClockJumpsTest {
 
     @Test
     void a_plan_that_was_found_after_a_start_waits_no_longer_than_its_rule_says() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.dies();
             room.clock.set(Duration.ofHours(1).negated());
@@ -125,7 +125,7 @@ final class ClockJumpsTest {
         }
     }
 
-    private static void approves(Mailroom room, String plan) {
+    private static void approves(OutboxBot room, String plan) {
         room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
     }
 }

@@ -11,8 +11,8 @@ import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.FailingStore;
-import dev.quorate.runbooks.stage.House;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class DeliveriesTest {
     @Test
     void the_card_and_the_lines_of_a_run_wait_in_order_and_end_with_its_closing() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             var asked = room.letters().getFirst().place();
             room.reply("bob", "approve " + plan);
@@ -41,7 +41,7 @@ final class DeliveriesTest {
 
     @Test
     void a_run_that_was_open_is_told_of_after_a_crash() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.plan();
             room.dies();
             room.returns();
@@ -51,17 +51,17 @@ final class DeliveriesTest {
 
     @Test
     void what_is_said_at_a_chat_without_letters_puts_nothing_into_the_outbox() throws Exception {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            house.runs("replace member 10.0.1.2");
-            house.awaits(RunState.DONE);
-            assertThat(house.journal.store().outbox().waiting("console", 0, 1)).isEmpty();
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.runs("replace member 10.0.1.2");
+            bot.awaits(RunState.DONE);
+            assertThat(bot.journal.store().outbox().waiting("console", 0, 1)).isEmpty();
         }
     }
 
     @Test
     void a_delivery_that_comes_twice_has_one_effect() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var ask = room.said("alice", "replace member 10.0.1.2 because it is dead", Manner.ADDRESSED);
             room.hears(ask);
             room.hears(ask);
@@ -74,7 +74,7 @@ final class DeliveriesTest {
 
     @Test
     void what_was_kept_and_not_begun_is_heard_after_the_crash() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.dies();
             inbox(room).keep(ask, room.clock.now());
@@ -86,7 +86,7 @@ final class DeliveriesTest {
 
     @Test
     void what_was_begun_and_not_done_is_not_done_again_but_told_of_once() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var ask = room.said("alice", "replace member 10.0.1.2", Manner.ADDRESSED);
             room.dies();
             inbox(room).keep(ask, room.clock.now());
@@ -105,7 +105,7 @@ final class DeliveriesTest {
 
     @Test
     void what_was_done_is_not_heard_of_again() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.dies();
             inbox(room).keep(ask, room.clock.now());
@@ -120,7 +120,7 @@ final class DeliveriesTest {
 
     @Test
     void an_answer_is_done_once_it_is_given() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.reply("alice", "whoami");
             assertThat(room.left()).isEmpty();
         }
@@ -128,7 +128,7 @@ final class DeliveriesTest {
 
     @Test
     void what_is_older_than_a_week_is_not_heard_any_more() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.dies();
             inbox(room).keep(ask, room.clock.now());
@@ -141,7 +141,7 @@ final class DeliveriesTest {
 
     @Test
     void what_another_bot_kept_is_answered_once_however_often_it_is_looked_for() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             inbox(room).keep(ask, room.clock.now());
             room.looksForWhatOthersKept();
@@ -158,7 +158,7 @@ final class DeliveriesTest {
 
     @Test
     void a_chat_does_not_acknowledge_what_can_not_be_kept() {
-        try (var room = new Mailroom(store -> new Store(store.journal(), store.outbox(), new FullInbox()))) {
+        try (var room = new OutboxBot(store -> new Store(store.journal(), store.outbox(), new FullInbox()))) {
             assertThatThrownBy(() -> room.hears(room.said("alice", "whoami", Manner.ADDRESSED)))
                     .isInstanceOf(JournalException.class);
         }
@@ -166,7 +166,7 @@ final class DeliveriesTest {
 
     @Test
     void what_could_not_be_begun_because_the_store_failed_is_answered_when_it_does_not() throws Exception {
-        try (var room = new Mailroom(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
+        try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.hears(ask);
             room.await(letter -> letter.notice().text().startsWith("My record failed while I answered this"));
@@ -180,7 +180,7 @@ final class DeliveriesTest {
     /// Whoever said it was told that it failed, and may have gone on otherwise.
     @Test
     void an_order_that_could_not_be_begun_because_the_store_failed_is_not_obeyed_later() throws Exception {
-        try (var room = new Mailroom(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
+        try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
             room.hears(room.said("alice", "retry", Manner.ADDRESSED));
             room.await(letter -> letter.notice().text().startsWith("My record failed while I answered this"));
             room.tick();
@@ -191,7 +191,7 @@ final class DeliveriesTest {
 
     @Test
     void what_the_store_failed_at_in_the_middle_is_told_of_once_and_not_at_the_next_start_again() throws Exception {
-        try (var room = new Mailroom(store -> new FailingStore(store, 3, FailingStore.Manner.LOST).store())) {
+        try (var room = new OutboxBot(store -> new FailingStore(store, 3, FailingStore.Manner.LOST).store())) {
             room.hears(room.said("alice", "whoami", Manner.ADDRESSED));
             room.await(letter -> letter.notice().text().startsWith("My record failed while I answered this"));
             room.tick();
@@ -203,7 +203,7 @@ final class DeliveriesTest {
         }
     }
 
-    private static Inbox inbox(Mailroom room) {
+    private static Inbox inbox(OutboxBot room) {
         return room.journal.store().inbox();
     }
 

@@ -8,7 +8,7 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.FailingStore;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,7 +40,7 @@ final class FailingWritesTest {
     private static int story(int fatal, FailingStore.Manner manner, AtomicReference<List<String>> acts)
             throws InterruptedException {
         var failing = new AtomicReference<Optional<FailingStore>>(Optional.empty());
-        try (var room = new Mailroom(store -> {
+        try (var room = new OutboxBot(store -> {
             var made = new FailingStore(store, fatal, manner);
             failing.set(Optional.of(made));
             return made.store();
@@ -67,15 +67,15 @@ final class FailingWritesTest {
 
     /// Whoever was still answering may have set a run going, whose last word is awaited, too: a dead bot's threads
     /// write nothing beside the next bot.
-    private static void dies(Mailroom room) {
+    private static void dies(OutboxBot room) {
         room.dies();
         room.parks();
     }
 
-    private static List<String> watched(Mailroom room, FailingStore store) {
+    private static List<String> watched(OutboxBot room, FailingStore store) {
         var wrongs = new CopyOnWriteArrayList<String>();
         for (var number = 1; number < MORE_ACTS_THAN_THERE_ARE; number++) {
-            room.meddler.beforeAct(number, () -> {
+            room.interceptor.beforeAct(number, () -> {
                 var last = room.record().getLast();
                 if (!(last instanceof RunEvent.Intended)) {
                     wrongs.add("an act after " + last);
@@ -89,7 +89,7 @@ final class FailingWritesTest {
     }
 
     /// Says what is still to be said, until the run is done or the store fails.
-    private static void live(Mailroom room, FailingStore store) throws InterruptedException {
+    private static void live(OutboxBot room, FailingStore store) throws InterruptedException {
         if (state(room).isEmpty()) {
             says(room, "alice", "replace member 10.0.1.2 because it is dead");
             room.await(() -> state(room).isPresent() || store.isBroken());
@@ -110,7 +110,7 @@ final class FailingWritesTest {
     }
 
     /// A chat delivers again what nobody acknowledged.
-    private static void says(Mailroom room, String who, String text) {
+    private static void says(OutboxBot room, String who, String text) {
         var incoming = room.said(who, text, Incoming.Manner.ADDRESSED);
         try {
             room.hears(incoming);
@@ -119,7 +119,7 @@ final class FailingWritesTest {
         }
     }
 
-    private static void hearsAgain(Mailroom room, Incoming incoming) {
+    private static void hearsAgain(OutboxBot room, Incoming incoming) {
         try {
             room.hears(incoming);
         } catch (JournalException _) {
@@ -127,11 +127,11 @@ final class FailingWritesTest {
         }
     }
 
-    private static Optional<Progress> progress(Mailroom room) {
+    private static Optional<Progress> progress(OutboxBot room) {
         return room.journal.runs().stream().findFirst().map(run -> Progress.of(room.journal.entries(run)));
     }
 
-    private static Optional<RunState> state(Mailroom room) {
+    private static Optional<RunState> state(OutboxBot room) {
         return progress(room).map(Progress::state);
     }
 }

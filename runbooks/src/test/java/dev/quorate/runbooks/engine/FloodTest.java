@@ -6,7 +6,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import org.junit.jupiter.api.Test;
 
 /// One person who types more than anybody can read, in the room in which others decide.
@@ -15,7 +15,7 @@ final class FloodTest {
 
     @Test
     void a_flood_of_one_person_is_cut_off_said_so_once_and_keeps_nobody_from_deciding() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             for (var i = 0; i < 1_000; i++) {
                 room.hears(room.said("carol", "status", Manner.ADDRESSED));

@@ -8,7 +8,7 @@ import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ final class GateTest {
 
     @Test
     void the_vote_of_an_account_in_doubt_is_refused_and_recorded_once() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.doubts = (who, _) -> who.equals("bob") ? Optional.of(GONE) : Optional.empty();
             assertThat(room.reply("bob", "approve " + plan).text()).contains("The account is closed.");
@@ -32,7 +32,7 @@ final class GateTest {
 
     @Test
     void nothing_is_planned_for_an_account_in_doubt_but_it_may_look() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.doubts = (who, _) -> who.equals("alice") ? Optional.of(GONE) : Optional.empty();
             assertThat(room.reply("alice", "replace member 10.0.1.2").text())
                     .contains("I did nothing.", "The account is closed.");
@@ -44,7 +44,7 @@ final class GateTest {
 
     @Test
     void a_plan_that_can_not_be_read_in_its_thread_is_not_approved_there_but_denied() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.showsWhole = false;
             var plan = room.plan();
             assertThat(room.reply("bob", "approve " + plan + " because it is dead")
@@ -63,7 +63,7 @@ final class GateTest {
 
     @Test
     void what_was_not_shown_before_is_approved_once_it_is() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.showsWhole = false;
             var plan = room.plan();
             room.reply("bob", "approve " + plan);
@@ -75,7 +75,7 @@ final class GateTest {
 
     @Test
     void an_account_that_can_not_be_looked_up_decides_nothing() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.doubts = (_, _) -> {
                 throw new IllegalStateException("the chat answers nonsense");
@@ -87,7 +87,7 @@ final class GateTest {
 
     @Test
     void an_account_closed_between_the_click_and_the_gate_voids_the_run_before_anything_is_changed() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.doubts = (who, before) -> before == 0 || who.equals("alice") ? Optional.empty() : Optional.of(GONE);
             room.reply("bob", "approve " + plan);
@@ -100,7 +100,7 @@ final class GateTest {
 
     @Test
     void a_look_up_that_fails_at_the_gate_voids_the_run() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.doubts = (who, before) -> {
                 if (before == 0 || who.equals("alice")) {
@@ -164,10 +164,10 @@ final class GateTest {
         }
     }
 
-    private static Mailroom stopped() throws InterruptedException {
-        var room = new Mailroom();
+    private static OutboxBot stopped() throws InterruptedException {
+        var room = new OutboxBot();
         var plan = room.plan();
-        room.meddler.before("Fence", () -> {
+        room.interceptor.before("Fence", () -> {
             room.hears(room.said("carol", "stop", Incoming.Manner.ADDRESSED));
             room.await(letter -> letter.notice().text().contains("asked to stop"));
         });

@@ -7,7 +7,7 @@ import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.LargeDatabase;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +18,13 @@ final class LargeDatabaseTest {
     private static final long GIB = 1L << 30;
     private static final long MIB = 1L << 20;
 
-    private static LargeDatabase database(Mailroom room, long bytes, long bytesASecond) {
+    private static LargeDatabase database(OutboxBot room, long bytes, long bytesASecond) {
         var database = new LargeDatabase(room.clock, bytes, bytesASecond);
-        room.meddler.database = Optional.of(database);
+        room.interceptor.database = Optional.of(database);
         return database;
     }
 
-    private static List<RunEvent.Advanced> told(Mailroom room, int step) {
+    private static List<RunEvent.Advanced> told(OutboxBot room, int step) {
         return room.record().stream()
                 .filter(RunEvent.Advanced.class::isInstance)
                 .map(RunEvent.Advanced.class::cast)
@@ -35,7 +35,7 @@ final class LargeDatabaseTest {
     /// 8 GiB over 100 Mbit/s take more than eleven minutes, twice.
     @Test
     void a_member_is_waited_for_as_long_as_its_data_arrives() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             database(room, 8 * GIB, 12 * MIB);
             room.reply("bob", "approve " + room.plan());
             room.awaits(RunState.DONE);
@@ -54,9 +54,9 @@ final class LargeDatabaseTest {
 
     @Test
     void a_member_that_gets_nothing_more_is_a_matter_for_a_person_who_can_wait_on() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var database = database(room, GIB, 8 * MIB);
-            room.meddler.before("Start", () -> database.most = GIB / 2);
+            room.interceptor.before("Start", () -> database.most = GIB / 2);
             var from = room.clock.elapsed();
             room.reply("bob", "approve " + room.plan());
             assertThat(room.awaits(RunState.NEEDS_PERSON).text())
@@ -70,7 +70,7 @@ final class LargeDatabaseTest {
 
     @Test
     void a_stop_ends_a_snapshot_that_arrives() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             database(room, 1000 * GIB, MIB);
             room.hears(room.said("bob", "approve " + room.plan(), Manner.ADDRESSED));
             room.await(letter -> letter.notice() instanceof Notice.CardShown(var card)

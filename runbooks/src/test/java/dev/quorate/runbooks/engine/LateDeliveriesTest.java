@@ -8,7 +8,7 @@ import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +23,7 @@ final class LateDeliveriesTest {
 
     @Test
     void an_ask_that_comes_again_while_its_plan_waits_and_when_it_is_over_is_one_plan() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var ask = room.said("alice", ASK, Manner.ADDRESSED);
             room.hears(ask);
             var plan = brief(room.await(letter -> letter.notice() instanceof Notice.CardShown));
@@ -40,7 +40,7 @@ final class LateDeliveriesTest {
 
     @Test
     void an_ask_that_comes_late_is_planned_from_what_is_there_when_it_comes() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var ask = room.said("alice", ASK, Manner.ADDRESSED);
             room.clock.advance(LATE);
             room.hears(ask);
@@ -52,7 +52,7 @@ final class LateDeliveriesTest {
 
     @Test
     void a_vote_that_comes_several_times_is_one_vote_also_when_two_are_needed() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.dies();
             room.rule = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
             room.returns();
@@ -73,13 +73,13 @@ final class LateDeliveriesTest {
 
     @Test
     void a_vote_that_comes_late_counts_while_the_plan_waits_and_not_afterwards() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var inTime = room.said("bob", "approve " + room.plan(), Manner.ADDRESSED);
             room.clock.advance(LATE);
             room.hears(inTime);
             room.awaits(RunState.DONE);
         }
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var tooLate = room.said("bob", "approve " + room.plan(), Manner.ADDRESSED);
             room.clock.advance(LATE.multipliedBy(3));
             room.hears(tooLate);
@@ -90,7 +90,7 @@ final class LateDeliveriesTest {
 
     @Test
     void an_approval_that_comes_behind_a_denial_which_was_said_later_starts_nothing() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             var approval = room.said("bob", "approve " + plan, Manner.ADDRESSED);
             room.reply("carol", "deny " + plan + " because no");
@@ -100,7 +100,7 @@ final class LateDeliveriesTest {
         }
     }
 
-    private static void comesAgain(Mailroom room, Incoming incoming) {
+    private static void comesAgain(OutboxBot room, Incoming incoming) {
         RETRIES.forEach(pause -> {
             room.clock.advance(pause);
             room.hears(incoming);

@@ -8,7 +8,7 @@ import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,7 @@ final class LateOrdersTest {
     void what_others_keep_waits_until_what_was_left_at_the_start_is_answered_in_its_order() throws Exception {
         var looks = new AtomicInteger();
         try (var room =
-                new Mailroom(store -> new Store(store.journal(), store.outbox(), new Watched(store.inbox(), looks)))) {
+                new OutboxBot(store -> new Store(store.journal(), store.outbox(), new Watched(store.inbox(), looks)))) {
             var plan = room.plan();
             room.left();
             var denial = room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED);
@@ -114,10 +114,10 @@ final class LateOrdersTest {
         }
     }
 
-    private static Mailroom stopped() throws InterruptedException {
-        var room = new Mailroom();
+    private static OutboxBot stopped() throws InterruptedException {
+        var room = new OutboxBot();
         var plan = room.plan();
-        room.meddler.before("Fence", () -> {
+        room.interceptor.before("Fence", () -> {
             room.hears(room.said("carol", "stop", Manner.ADDRESSED));
             room.await(letter -> letter.notice().text().contains("asked to stop"));
         });

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.Notice.Audience;
 import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MannersTest {
     @Test
     void people_who_talk_among_themselves_are_not_interrupted_but_a_command_is_answered() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.hears(room.said("alice", "I think the disk is gone", Manner.OVERHEARD));
             room.hears(room.said("alice", "ok, thanks!", Manner.OVERHEARD));
             assertThat(room.left()).isEmpty();
@@ -25,7 +25,7 @@ final class MannersTest {
 
     @Test
     void a_mistyped_command_gets_its_refusal_also_when_it_is_overheard() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             assertThat(room.reply("alice", "stop it at once", Manner.OVERHEARD).text())
                     .contains("There is more after `stop`");
         }
@@ -44,7 +44,7 @@ final class MannersTest {
                 "preview replace member 10.0.1.2"
             })
     void questions_are_answered_in_private_over_all_clusters_of_the_chat(String question) throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             assertThat(room.reply("alice", question, Manner.PRIVATE)).isNotInstanceOf(Notice.Refused.class);
         }
     }
@@ -60,7 +60,7 @@ final class MannersTest {
                 "abort 7f3a"
             })
     void nothing_is_asked_for_decided_or_ordered_in_private(String word) throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             assertThat(room.reply("alice", word, Manner.PRIVATE).text())
                     .contains("Go to the cluster's room: prod-eu in slack:C1.");
             assertThat(room.journal.runs()).isEmpty();
@@ -69,7 +69,7 @@ final class MannersTest {
 
     @Test
     void a_stranger_learns_in_private_only_who_they_are_not_and_what_there_is() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             assertThat(room.reply("mallory", "health", Manner.PRIVATE).text())
                     .contains("I do not know who slack:mallory is");
             assertThat(room.reply("mallory", "open sesame", Manner.PRIVATE).text())
@@ -81,7 +81,7 @@ final class MannersTest {
 
     @Test
     void what_only_the_asker_needs_is_for_the_asker_alone() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             assertThat(room.reply("alice", "help").audience()).isEqualTo(Audience.ASKER);
             assertThat(room.reply("alice", "whoami").audience()).isEqualTo(Audience.ASKER);
             assertThat(room.reply("alice", "open sesame").audience()).isEqualTo(Audience.ASKER);

@@ -8,7 +8,7 @@ import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.LargeDatabase;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,8 @@ final class NearlyFullDiskTest {
 
     private final AtomicReference<Disk.Room> now = new AtomicReference<>(AMPLE);
 
-    private Mailroom room() {
-        return new Mailroom(store -> new Store(store.journal(), store.outbox(), store.inbox(), now::get));
+    private OutboxBot room() {
+        return new OutboxBot(store -> new Store(store.journal(), store.outbox(), store.inbox(), now::get));
     }
 
     @Test
@@ -43,14 +43,14 @@ final class NearlyFullDiskTest {
     @Test
     void a_plan_whose_snapshot_would_not_fit_is_not_posted() throws Exception {
         try (var room = room()) {
-            room.meddler.database = Optional.of(new LargeDatabase(room.clock, 700L << 20, 64L << 20));
+            room.interceptor.database = Optional.of(new LargeDatabase(room.clock, 700L << 20, 64L << 20));
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")
                             .text())
                     .contains(
                             "begins with a snapshot of 700 MiB on my own disk, and only 900 MiB of 10240 MiB are free",
                             "then ask again.");
             assertThat(room.journal.runs()).isEmpty();
-            room.meddler.database = Optional.of(new LargeDatabase(room.clock, 600L << 20, 64L << 20));
+            room.interceptor.database = Optional.of(new LargeDatabase(room.clock, 600L << 20, 64L << 20));
             assertThat(room.plan()).isNotEmpty();
         }
     }
@@ -85,7 +85,7 @@ final class NearlyFullDiskTest {
     void a_run_that_is_under_way_goes_on_to_its_end() throws Exception {
         try (var room = room()) {
             var plan = room.plan();
-            room.meddler.before("Fence", () -> now.set(SCARCE));
+            room.interceptor.before("Fence", () -> now.set(SCARCE));
             room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
             room.awaits(RunState.DONE);
             assertThat(now.get()).isEqualTo(SCARCE);
@@ -106,7 +106,7 @@ final class NearlyFullDiskTest {
 
     @Test
     void a_disk_that_does_not_say_starts_nothing_either() throws Exception {
-        try (var room = new Mailroom(store -> new Store(store.journal(), store.outbox(), store.inbox(), () -> {
+        try (var room = new OutboxBot(store -> new Store(store.journal(), store.outbox(), store.inbox(), () -> {
             throw new JournalException("The free space in /state cannot be told; look with df");
         }))) {
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")

@@ -10,7 +10,7 @@ import dev.quorate.core.port.People.Account;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +23,7 @@ final class SecondPersonTest {
 
     @Test
     void whoever_asked_does_not_approve_under_a_new_name() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             isRenamed(room);
             startsAgain(room);
@@ -37,7 +37,7 @@ final class SecondPersonTest {
 
     @Test
     void nor_where_the_new_name_is_noticed_at_the_vote() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             isRenamed(room);
             assertThat(room.reply("alice", "approve " + plan).text())
@@ -49,7 +49,7 @@ final class SecondPersonTest {
         }
     }
 
-    private static void isRenamed(Mailroom room) {
+    private static void isRenamed(OutboxBot room) {
         room.groups.remove("alice");
         room.groups.put("alice.smith", ONCALL);
         room.names.put("alice", "alice.smith");
@@ -57,7 +57,7 @@ final class SecondPersonTest {
 
     @Test
     void a_plan_whose_asker_is_nobody_any_more_is_void() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.groups.remove("alice");
             startsAgain(room);
@@ -71,9 +71,9 @@ final class SecondPersonTest {
 
     @Test
     void an_asker_who_goes_between_the_vote_and_the_first_change_voids_the_run() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
-            room.meddler.before("Save", () -> room.groups.remove("alice"));
+            room.interceptor.before("Save", () -> room.groups.remove("alice"));
             room.reply("bob", "approve " + plan);
             assertThat(room.awaits(RunState.VOID).text()).contains("alice, who asked for this plan");
             assertThat(room.cluster.acts()).noneMatch(act -> act.contains("Fence"));
@@ -82,7 +82,7 @@ final class SecondPersonTest {
 
     @Test
     void a_plan_is_not_approved_for_another_cluster_than_its_own() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             assertThat(room.reply("bob", "approve " + plan + " on prod-us").text())
                     .isEqualTo(
@@ -96,7 +96,7 @@ final class SecondPersonTest {
 
     @Test
     void a_plan_from_later_than_now_is_over() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.dies();
             room.clock.advance(Duration.ofMinutes(16));
@@ -111,7 +111,7 @@ final class SecondPersonTest {
 
     @Test
     void no_restart_gives_a_plan_more_time() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             for (var restart = 0; restart < 3; restart++) {
                 room.clock.advance(Duration.ofMinutes(5));
@@ -126,7 +126,7 @@ final class SecondPersonTest {
 
     @Test
     void what_root_says_for_somebody_counts_as_long_as_that_is_allowed_and_is_on_record_as_such() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             room.rule = new Rule(2, ONCALL, Duration.ofMinutes(15), false, false);
             room.allowAs = true;
             startsAgain(room);
@@ -146,10 +146,10 @@ final class SecondPersonTest {
         }
     }
 
-    private static void saysAs(Mailroom room, String who, String text) {
+    private static void saysAs(OutboxBot room, String who, String text) {
         room.hears(new Incoming(
                 new Account("slack", who, Optional.of("root")),
-                new Place(Mailroom.ROOM, "as " + who),
+                new Place(OutboxBot.ROOM, "as " + who),
                 text,
                 Manner.ADDRESSED,
                 Optional.of("as " + who)));
@@ -198,10 +198,10 @@ final class SecondPersonTest {
         }
     }
 
-    private static Mailroom stoppedBeforeTheFirstChange(String who) throws InterruptedException {
-        var room = new Mailroom();
+    private static OutboxBot stoppedBeforeTheFirstChange(String who) throws InterruptedException {
+        var room = new OutboxBot();
         var plan = room.plan();
-        room.meddler.before("Save", () -> {
+        room.interceptor.before("Save", () -> {
             room.hears(room.said(who, "stop", Manner.ADDRESSED));
             room.await(told -> told.notice().text().contains("asked to stop"));
         });
@@ -212,9 +212,9 @@ final class SecondPersonTest {
 
     @Test
     void after_the_time_of_the_plan_its_asker_alone_does_not_let_it_go_on_either() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
-            room.meddler.before("Fence", () -> {
+            room.interceptor.before("Fence", () -> {
                 room.hears(room.said("bob", "stop", Manner.ADDRESSED));
                 room.await(told -> told.notice().text().contains("asked to stop"));
             });
@@ -230,9 +230,9 @@ final class SecondPersonTest {
 
     @Test
     void a_clock_set_back_after_another_machine_took_over_gives_the_asker_no_time_alone() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
-            room.meddler.before("Fence", () -> {
+            room.interceptor.before("Fence", () -> {
                 room.hears(room.said("bob", "stop", Manner.ADDRESSED));
                 room.await(told -> told.notice().text().contains("asked to stop"));
             });
@@ -251,9 +251,9 @@ final class SecondPersonTest {
 
     @Test
     void a_run_that_is_found_after_its_time_and_has_changed_nothing_waits_for_another_word() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
-            room.meddler.before("Save", room::dies);
+            room.interceptor.before("Save", room::dies);
             room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
             room.await(() -> room.record().stream().anyMatch(RunEvent.Intended.class::isInstance));
             room.parks();
@@ -267,7 +267,7 @@ final class SecondPersonTest {
         }
     }
 
-    private static void startsAgain(Mailroom room) {
+    private static void startsAgain(OutboxBot room) {
         room.left();
         room.dies();
         room.returns();

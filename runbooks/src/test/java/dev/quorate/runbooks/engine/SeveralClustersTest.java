@@ -17,7 +17,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.Runbooks;
-import dev.quorate.runbooks.stage.House;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class SeveralClustersTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Account BOB = new Account("unix", "bob");
 
-    private final SettableClock clock = new SettableClock(House.START);
+    private final SettableClock clock = new SettableClock(RehearsalBot.START);
     private final SimulatedCluster eu = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
     private final SimulatedCluster us = new SimulatedCluster(new ClusterName("prod-us"), 3, clock);
     private final ScriptedChat chat = new ScriptedChat("console");

@@ -24,8 +24,8 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.Runbooks;
-import dev.quorate.runbooks.stage.House;
-import dev.quorate.runbooks.stage.Meddler;
+import dev.quorate.runbooks.stage.PortInterceptor;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +39,9 @@ import org.junit.jupiter.api.Test;
 final class SharedChatTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 
-    private final SettableClock clock = new SettableClock(House.START);
+    private final SettableClock clock = new SettableClock(RehearsalBot.START);
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
-    private final Meddler meddler = new Meddler(cluster);
+    private final PortInterceptor interceptor = new PortInterceptor(cluster);
     private final Store store = new MemoryJournal().store();
     private final Roster people = new Roster(Map.of(
             new Account("unix", "alice"), new Person("alice", Set.of("etcd-oncall")),
@@ -63,7 +63,7 @@ final class SharedChatTest {
     private Engine opened() {
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
         var made = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(List.of("console:ops")), meddler, meddler)),
+                List.of(new Engine.Watched(cluster.inventory(List.of("console:ops")), interceptor, interceptor)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 people,
@@ -151,7 +151,7 @@ final class SharedChatTest {
     }
 
     private void diesInMidRun() throws InterruptedException {
-        meddler.before("Fence", leading::close);
+        interceptor.before("Fence", leading::close);
         says("alice", "replace member 10.0.1.2 because its disk died", "t1");
         leading.hearWhatOthersKept();
         var card = (Notice.CardShown) here.await(Notice.CardShown.class::isInstance, SOON);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class StandstillTest {
     /// The events for which the disk is full.
     private final AtomicReference<Predicate<RunEvent>> refused = new AtomicReference<>(_ -> false);
-    private final Mailroom room = new Mailroom(store -> new Store(
+    private final OutboxBot room = new OutboxBot(store -> new Store(
             new FailingAppends(store.journal(), event -> refused.get().test(event), _ -> false),
             store.outbox(),
             store.inbox()));
@@ -23,7 +23,7 @@ final class StandstillTest {
     @Test
     void a_run_that_stood_still_says_so_and_goes_on_when_there_is_room_again() throws Exception {
         try (room) {
-            room.meddler.before("Remove", () -> refused.set(RunEvent.Acted.class::isInstance));
+            room.interceptor.before("Remove", () -> refused.set(RunEvent.Acted.class::isInstance));
             room.reply("bob", "approve " + room.plan());
             room.await(letter -> letter.notice().text().contains("stands still: its record cannot be written"));
             refused.set(_ -> false);

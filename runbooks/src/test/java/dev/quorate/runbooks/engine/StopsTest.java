@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -16,15 +16,15 @@ final class StopsTest {
     /// A learner may take an hour to catch up.
     @Test
     void a_stop_ends_a_wait_in_which_nothing_is_half_done() throws Exception {
-        try (var room = new Mailroom()) {
-            room.meddler.before("Start", () -> {
-                room.meddler.learnersLag = 5_000;
-                room.meddler.afterLooks(100, () -> stops(room));
+        try (var room = new OutboxBot()) {
+            room.interceptor.before("Start", () -> {
+                room.interceptor.learnersLag = 5_000;
+                room.interceptor.afterLooks(100, () -> stops(room));
             });
             room.reply("bob", "approve " + room.plan());
             assertThat(room.awaits(RunState.STOPPED).text())
                     .contains("Steps 1 to 8 of 15 are done", "Next would be step 9: Wait until the learner");
-            room.meddler.learnersLag = 0;
+            room.interceptor.learnersLag = 0;
             room.reply("carol", "resume");
             room.awaits(RunState.DONE);
         }
@@ -32,9 +32,9 @@ final class StopsTest {
 
     @Test
     void a_stop_holds_though_the_bot_goes_down_before_it_is_obeyed() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
-            room.meddler.before("Fence", () -> {
+            room.interceptor.before("Fence", () -> {
                 stops(room);
                 room.dies();
             });
@@ -49,7 +49,7 @@ final class StopsTest {
     /// What was said before it may take long to answer.
     @Test
     void a_stop_that_was_said_while_no_bot_was_there_is_heard_before_anything_walks() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = parked(room);
             var inbox = room.journal.store().inbox();
             inbox.keep(room.said("carol", "deny " + plan + " because no", Manner.ADDRESSED), room.clock.now());
@@ -71,7 +71,7 @@ final class StopsTest {
     /// The store answered too late, or the bot was killed between the two writes.
     @Test
     void a_stop_that_was_begun_and_not_put_on_record_is_heard_again() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             parked(room);
             var inbox = room.journal.store().inbox();
             var stop = room.said("bob", "stop", Manner.ADDRESSED);
@@ -86,15 +86,15 @@ final class StopsTest {
     }
 
     /// The bot went down in good order while the member was being fenced; the plan of its run.
-    private static String parked(Mailroom room) throws InterruptedException {
+    private static String parked(OutboxBot room) throws InterruptedException {
         var plan = room.plan();
-        room.meddler.before("Fence", room::dies);
+        room.interceptor.before("Fence", room::dies);
         room.reply("bob", "approve " + plan);
         room.awaits(RunState.PAUSED);
         return plan;
     }
 
-    private static void stops(Mailroom room) throws InterruptedException {
+    private static void stops(OutboxBot room) throws InterruptedException {
         room.hears(room.said("carol", "stop", Manner.ADDRESSED));
         room.await(letter -> letter.notice().text().contains("asked to stop"));
     }

@@ -6,7 +6,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.RunEvent;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ final class UnansweredWriteTest {
     @Test
     void a_permit_that_was_written_without_an_answer_holds_the_cluster() throws Exception {
         var failed = new AtomicBoolean();
-        try (var room = new Mailroom(store -> new Store(
+        try (var room = new OutboxBot(store -> new Store(
                 new FailingAppends(
                         store.journal(),
                         _ -> false,

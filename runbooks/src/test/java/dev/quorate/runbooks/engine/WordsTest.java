@@ -3,7 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.Mailroom;
+import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 final class WordsTest {
     @Test
     void an_order_to_a_plan_that_does_not_hold_the_cluster_stops_no_other_run() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var old = room.plan();
             room.clock.advance(Duration.ofSeconds(1));
             var plan = room.plan();
             assertThat(plan).isNotEqualTo(old);
-            room.meddler.before("Fence", () -> {
+            room.interceptor.before("Fence", () -> {
                 assertThat(room.reply("bob", "stop " + old).text())
                         .contains("No run of plan " + old + " is under way here.");
                 assertThat(room.reply("bob", "stop " + plan).text()).startsWith("heard: stop");
@@ -31,7 +31,7 @@ final class WordsTest {
 
     @Test
     void a_recheck_says_that_a_plan_fits_and_how_old_its_evidence_is_and_changes_nothing() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.clock.advance(Duration.ofSeconds(130));
             assertThat(room.reply("mallory", "recheck " + plan).text())
@@ -44,7 +44,7 @@ final class WordsTest {
 
     @Test
     void a_recheck_names_what_changed_since_the_plan_was_made() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             room.cluster.kill(3);
             assertThat(room.reply("alice", "recheck " + plan).text())
@@ -57,7 +57,7 @@ final class WordsTest {
 
     @Test
     void a_status_or_brief_of_a_cluster_is_about_that_one_and_a_wrong_name_is_said_to_be_none() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             var plan = room.plan();
             assertThat(room.reply("carol", "status on prod-eu").text()).startsWith(plan);
             assertThat(room.reply("carol", "brief on prod-eu").text()).startsWith("plan " + plan);
@@ -69,7 +69,7 @@ final class WordsTest {
 
     @Test
     void a_brief_says_what_was_seen_what_is_done_and_pending_and_what_to_say_next() throws Exception {
-        try (var room = new Mailroom()) {
+        try (var room = new OutboxBot()) {
             assertThat(room.reply("carol", "brief").text()).startsWith("Nothing is open in this room.");
             var plan = room.plan();
             assertThat(room.reply("carol", "brief").text())

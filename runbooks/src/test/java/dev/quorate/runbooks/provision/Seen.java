@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// A look at a cluster of three members on 10.0.1.1 to 10.0.1.3, for specs to change.
+/// A look at a cluster of three members on 10.0.1.1 to 10.0.1.3, for tests to change.
 record Seen(String scheme, List<Member> members) {
     private static final Instant AT = Instant.parse("2026-11-22T02:11:42.120Z");
     private static final List<String> IDS = List.of("fe2f75dd51fa5ff", "1609b5a3a078c227", "60e8a32b09dc91f1");

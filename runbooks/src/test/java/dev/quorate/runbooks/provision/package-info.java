@@ -1,4 +1,4 @@
-/// Specs of the files for a new host.
+/// Tests of the files for a new host.
 @NullMarked
 package dev.quorate.runbooks.provision;
 

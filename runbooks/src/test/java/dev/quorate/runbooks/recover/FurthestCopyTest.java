@@ -126,7 +126,7 @@ class FurthestCopyTest {
                 .reading(2, waiting)
                 .status(1, FurthestCopyTest::old);
         for (var number = 3; number <= 5; number++) {
-            scene = GoldenPlansTest.gone(scene.silent(number), number);
+            scene = RecoverPlansTest.gone(scene.silent(number), number);
         }
         var lost = " lost 10.0.1.3,10.0.1.4,10.0.1.5";
         assertThat(asking("10.0.1.1" + lost, scene).refusal().text()).contains("10.0.1.2 holds more than 10.0.1.1: ");

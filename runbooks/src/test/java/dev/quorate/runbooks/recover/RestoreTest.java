@@ -13,9 +13,9 @@ import dev.quorate.runbooks.stage.Asking;
 import dev.quorate.runbooks.stage.Drawing;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
-import dev.quorate.runbooks.stage.House;
 import dev.quorate.runbooks.stage.PlanText;
 import dev.quorate.runbooks.stage.Refused;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,7 @@ class RestoreTest {
                         "restore cluster from other.db",
                         lost(Drawing.OLD),
                         "The newest are prod-eu-20261122T004140Z.db"),
-                no("a host that is gone", LATEST, GoldenPlansTest.gone(lost(Drawing.OLD), 3), "2 of 3 can"),
+                no("a host that is gone", LATEST, RecoverPlansTest.gone(lost(Drawing.OLD), 3), "2 of 3 can"),
                 no(
                         "a host without the tool that restores",
                         LATEST,
@@ -137,54 +137,54 @@ class RestoreTest {
     /// Its card names the id of a cluster that never came to be.
     @Test
     void a_restore_that_nobody_approved_does_not_make_a_stranger_of_the_cluster() throws InterruptedException {
-        try (var house = new House(new Size(3, 0, 0))) {
-            house.runs("remove member 10.0.1.3");
-            house.outcome();
-            house.cluster.reboot(3);
-            house.cluster.kill(2);
-            house.plan(LATEST + " because it is time");
-            house.cluster.revive(2);
-            assertThat(house.plan("remove member 10.0.1.2 because it is time")).isNotEmpty();
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.runs("remove member 10.0.1.3");
+            bot.outcome();
+            bot.cluster.reboot(3);
+            bot.cluster.kill(2);
+            bot.plan(LATEST + " because it is time");
+            bot.cluster.revive(2);
+            assertThat(bot.plan("remove member 10.0.1.2 because it is time")).isNotEmpty();
         }
     }
 
     /// Clients write to it, and what they write is in no snapshot.
     @Test
     void a_restored_majority_that_serves_is_not_taken_down_again_by_an_abort() throws InterruptedException {
-        try (var house = new House(new Size(3, 0, 0))) {
-            house.cluster.wipe(2);
-            house.runs("replace member 10.0.1.2");
-            house.outcome();
-            house.cluster.wipe(1);
-            house.cluster.wipe(2);
-            house.cluster.wipe(3);
-            house.cluster.breakEtcd(3);
-            var told = house.told();
-            house.runs(LATEST);
-            assertThat(house.outcomeAfter(told).text())
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.wipe(2);
+            bot.runs("replace member 10.0.1.2");
+            bot.outcome();
+            bot.cluster.wipe(1);
+            bot.cluster.wipe(2);
+            bot.cluster.wipe(3);
+            bot.cluster.breakEtcd(3);
+            var told = bot.told();
+            bot.runs(LATEST);
+            assertThat(bot.outcomeAfter(told).text())
                     .contains("Start etcd2.service on 10.0.1.3", "`abort` ends it here.");
-            told = house.told();
-            house.says("bob", "abort");
-            assertThat(house.outcomeAfter(told).text()).contains("Given up.");
-            assertThat(house.answer("bob", "health")).contains("3 voters, 2 healthy");
+            told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.outcomeAfter(told).text()).contains("Given up.");
+            assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
         }
     }
 
     @Test
     void three_wiped_hosts_become_a_healthy_cluster_again_from_the_snapshot_that_a_plan_once_saved()
             throws InterruptedException {
-        try (var house = new House(new Size(3, 0, 0))) {
-            house.cluster.wipe(2);
-            house.runs("replace member 10.0.1.2");
-            house.outcome();
-            var acts = house.kinds();
-            house.cluster.wipe(1);
-            house.cluster.wipe(2);
-            house.cluster.wipe(3);
-            var told = house.told();
-            house.runs(LATEST);
-            assertThat(house.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
-            assertThat(house.kinds().substring(acts.length() + 1)).startsWith("Fence Fence Fence");
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.wipe(2);
+            bot.runs("replace member 10.0.1.2");
+            bot.outcome();
+            var acts = bot.kinds();
+            bot.cluster.wipe(1);
+            bot.cluster.wipe(2);
+            bot.cluster.wipe(3);
+            var told = bot.told();
+            bot.runs(LATEST);
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.kinds().substring(acts.length() + 1)).startsWith("Fence Fence Fence");
         }
     }
 }

@@ -6,18 +6,18 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.House;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import org.junit.jupiter.api.Test;
 
 /// All voters are healthy, and one of them holds other data.
 class OtherDataTest {
     @Test
     void a_run_does_not_end_well_while_a_member_holds_other_data() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            house.meddler.before("Promote", () -> house.cluster.corrupt(3));
-            house.says("bob", "approve " + house.plan("replace member 10.0.1.2 because it was wiped"));
-            assertThat(house.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
+            bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
+            assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
                     .contains(
                             "step 15 failed: 10.0.1.3 holds other data than the majority: ",
                             "Ask `replace member 10.0.1.3`: it gets the data of the majority, and its own is set"
@@ -29,58 +29,55 @@ class OtherDataTest {
     /// The member that has just joined is no cure for another one's data.
     @Test
     void an_abort_then_takes_nothing_back() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            house.meddler.before("Promote", () -> house.cluster.corrupt(3));
-            house.says("bob", "approve " + house.plan("replace member 10.0.1.2 because it was wiped"));
-            house.awaits(RunState.NEEDS_PERSON, RunState.DONE);
-            var acts = house.cluster.acts();
-            house.says("bob", "abort");
-            assertThat(house.awaits(RunState.FAILED, RunState.DONE).text())
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
+            bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
+            bot.awaits(RunState.NEEDS_PERSON, RunState.DONE);
+            var acts = bot.cluster.acts();
+            bot.says("bob", "abort");
+            assertThat(bot.awaits(RunState.FAILED, RunState.DONE).text())
                     .contains("Ended by hand: all changes of this plan are done and stay");
-            assertThat(house.cluster.acts()).isEqualTo(acts);
-            assertThat(house.cluster.members()).hasSize(3);
+            assertThat(bot.cluster.acts()).isEqualTo(acts);
+            assertThat(bot.cluster.members()).hasSize(3);
         }
     }
 
     @Test
     void once_the_data_is_the_same_again_retry_ends_it_well() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            house.meddler.before("Promote", () -> house.cluster.corrupt(3));
-            house.says("bob", "approve " + house.plan("replace member 10.0.1.2 because it was wiped"));
-            house.awaits(RunState.NEEDS_PERSON, RunState.DONE);
-            house.cluster.heal(3);
-            house.says("bob", "retry");
-            assertThat(house.awaits(RunState.DONE).text()).startsWith("done:");
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
+            bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
+            bot.awaits(RunState.NEEDS_PERSON, RunState.DONE);
+            bot.cluster.heal(3);
+            bot.says("bob", "retry");
+            assertThat(bot.awaits(RunState.DONE).text()).startsWith("done:");
         }
     }
 
     @Test
     void a_healthy_member_with_other_data_is_replaced_and_leaves_before_it_is_stopped() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.corrupt(house.following());
-            house.says("bob", "approve " + house.plan("replace member " + odd(house) + " because its data differs"));
-            assertThat(house.awaits(RunState.DONE, RunState.NEEDS_PERSON).text())
-                    .startsWith("done:");
-            assertThat(house.kinds()).startsWith("RemoveMember Fence SetAside AddLearner");
-            assertThat(house.answer("alice", "health")).contains("3 voters hold the same data at revision");
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.corrupt(bot.following());
+            bot.says("bob", "approve " + bot.plan("replace member " + odd(bot) + " because its data differs"));
+            assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON).text()).startsWith("done:");
+            assertThat(bot.kinds()).startsWith("RemoveMember Fence SetAside AddLearner");
+            assertThat(bot.answer("alice", "health")).contains("3 voters hold the same data at revision");
         }
     }
 
     @Test
     void of_a_corrupt_cluster_the_odd_member_is_replaced_and_the_alarm_goes_once_it_has_left()
             throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.corrupt(house.leading());
-            house.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
-            var leader = house.leading();
-            house.says(
-                    "bob", "approve " + house.plan("replace member 10.0.1." + leader + " because its data is corrupt"));
-            assertThat(house.awaits(RunState.DONE, RunState.NEEDS_PERSON).text())
-                    .startsWith("done:");
-            assertThat(house.kinds()).startsWith("MoveLeader RemoveMember None Fence SetAside AddLearner");
-            assertThat(house.answer("alice", "health"))
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.corrupt(bot.leading());
+            bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
+            var leader = bot.leading();
+            bot.says("bob", "approve " + bot.plan("replace member 10.0.1." + leader + " because its data is corrupt"));
+            assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON).text()).startsWith("done:");
+            assertThat(bot.kinds()).startsWith("MoveLeader RemoveMember None Fence SetAside AddLearner");
+            assertThat(bot.answer("alice", "health"))
                     .contains("is healthy: ", "3 voters hold the same data")
                     .doesNotContain("CORRUPT");
         }
@@ -89,13 +86,13 @@ class OtherDataTest {
     /// etcd 3.6 names one member after the other, and the healthy ones too while the odd one leads.
     @Test
     void more_alarms_of_the_kind_do_not_stop_the_run_that_ends_them() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.corrupt(3);
-            house.cluster.raise(new Alarm(house.cluster.memberOn(3), Alarm.Kind.CORRUPT));
-            var plan = house.plan("replace member 10.0.1.3 because its data is corrupt");
-            house.cluster.raise(new Alarm(house.cluster.memberOn(1), Alarm.Kind.CORRUPT));
-            house.says("bob", "approve " + plan);
-            assertThat(house.awaits(RunState.DONE, RunState.NEEDS_PERSON, RunState.VOID)
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.corrupt(3);
+            bot.cluster.raise(new Alarm(bot.cluster.memberOn(3), Alarm.Kind.CORRUPT));
+            var plan = bot.plan("replace member 10.0.1.3 because its data is corrupt");
+            bot.cluster.raise(new Alarm(bot.cluster.memberOn(1), Alarm.Kind.CORRUPT));
+            bot.says("bob", "approve " + plan);
+            assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON, RunState.VOID)
                             .text())
                     .startsWith("done:");
         }
@@ -103,36 +100,36 @@ class OtherDataTest {
 
     @Test
     void of_a_corrupt_cluster_nobody_else_is_touched() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.corrupt(3);
-            house.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
-            assertThat(house.refusal("alice", "replace member 10.0.1.2"))
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.corrupt(3);
+            bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
+            assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
                     .contains("It answers and votes", "10.0.1.3 holds other data");
-            assertThat(house.refusal("alice", "remove member 10.0.1.2"))
+            assertThat(bot.refusal("alice", "remove member 10.0.1.2"))
                     .contains("The alarm CORRUPT is raised on the whole cluster", "ask `replace member 10.0.1.3`");
         }
     }
 
     @Test
     void without_a_majority_that_agrees_nothing_is_planned() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.corrupt(2);
-            house.cluster.corrupt(3);
-            house.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.corrupt(2);
+            bot.cluster.corrupt(3);
+            bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
             for (var number = 1; number <= 3; number++) {
-                assertThat(house.refusal("alice", "replace member 10.0.1." + number))
+                assertThat(bot.refusal("alice", "replace member 10.0.1." + number))
                         .contains("no majority agrees", "Remove and replace none of them yet");
             }
-            assertThat(house.refusal("alice", "remove member 10.0.1.3"))
+            assertThat(bot.refusal("alice", "remove member 10.0.1.3"))
                     .contains("No majority of the voters is seen to hold the same data");
         }
     }
 
     @Test
     void health_names_the_odd_member_and_is_not_well() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.corrupt(3);
-            assertThat(house.answer("alice", "health"))
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.corrupt(3);
+            assertThat(bot.answer("alice", "health"))
                     .contains(
                             "prod-eu is up, but its members hold different data: ",
                             "DATA     10.0.1.3 holds other data than the majority: 10.0.1.1, 10.0.1.2 at revision 41"
@@ -144,40 +141,39 @@ class OtherDataTest {
     /// Whoever moves the one that has the data would leave the others with what they have.
     @Test
     void a_healthy_member_with_other_data_is_not_moved_away() throws InterruptedException {
-        try (var house = new House(new SimulatedCluster.Size(3, 0, 1))) {
-            house.cluster.corrupt(2);
-            house.cluster.corrupt(3);
-            assertThat(house.refusal("alice", "move member 10.0.1.1 to 10.0.1.4"))
+        try (var bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 1))) {
+            bot.cluster.corrupt(2);
+            bot.cluster.corrupt(3);
+            assertThat(bot.refusal("alice", "move member 10.0.1.1 to 10.0.1.4"))
                     .contains(
                             "Healthy members hold different data: the voters hold different data and no majority"
                                     + " agrees",
                             "Remove and replace none of them yet");
-            assertThat(house.refusal("alice", "remove member 10.0.1.1"))
-                    .contains("Healthy members hold different data");
+            assertThat(bot.refusal("alice", "remove member 10.0.1.1")).contains("Healthy members hold different data");
         }
     }
 
     @Test
     void the_data_is_compared_once_more_before_the_old_member_leaves() throws InterruptedException {
-        try (var house = new House(new SimulatedCluster.Size(3, 0, 1))) {
-            house.meddler.before("Promote", () -> house.cluster.corrupt(3));
-            house.runs("move member 10.0.1.2 to 10.0.1.4");
-            assertThat(house.outcome().text()).contains("10.0.1.3 holds other data than the majority");
-            assertThat(house.kinds()).doesNotContain("RemoveMember");
+        try (var bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 1))) {
+            bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
+            bot.runs("move member 10.0.1.2 to 10.0.1.4");
+            assertThat(bot.outcome().text()).contains("10.0.1.3 holds other data than the majority");
+            assertThat(bot.kinds()).doesNotContain("RemoveMember");
         }
     }
 
     @Test
     void so_it_is_before_a_healthy_member_is_removed() throws InterruptedException {
-        try (var house = new House(2)) {
-            house.meddler.before("Save", () -> house.cluster.corrupt(2));
-            house.runs("remove member 10.0.1.2");
-            assertThat(house.outcome().text()).contains("the voters hold different data");
-            assertThat(house.kinds()).doesNotContain("RemoveMember");
+        try (var bot = new RehearsalBot(2)) {
+            bot.interceptor.before("Save", () -> bot.cluster.corrupt(2));
+            bot.runs("remove member 10.0.1.2");
+            assertThat(bot.outcome().text()).contains("the voters hold different data");
+            assertThat(bot.kinds()).doesNotContain("RemoveMember");
         }
     }
 
-    private static String odd(House house) {
-        return "10.0.1." + house.following();
+    private static String odd(RehearsalBot bot) {
+        return "10.0.1." + bot.following();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.House;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import org.junit.jupiter.api.Test;
 
 /// A run that is stopped, given up, or overtaken by the world.
@@ -14,50 +14,50 @@ class StopAndDriftTest {
         RunState.STOPPED, RunState.NEEDS_PERSON, RunState.DONE, RunState.FAILED, RunState.VOID
     };
 
-    private static String acts(House house) {
-        return house.kinds();
+    private static String acts(RehearsalBot bot) {
+        return bot.kinds();
     }
 
     @Test
     void a_stop_finishes_the_step_that_runs_and_resume_goes_on() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            house.meddler.before("Remove", () -> house.stops("bob"));
-            house.says("bob", "approve " + house.plan(ASK));
-            assertThat(house.awaits(STANDS).text())
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("Remove", () -> bot.stops("bob"));
+            bot.says("bob", "approve " + bot.plan(ASK));
+            assertThat(bot.awaits(STANDS).text())
                     .startsWith("stopped: Steps 1 to 3 of")
                     .contains("Step 3 has no way back: a removed id can never return.", "Say `resume` or `abort`.");
-            assertThat(acts(house)).isEqualTo("Fence RemoveMember");
-            house.says("bob", "resume");
-            house.awaits(RunState.DONE);
-            assertThat(acts(house)).endsWith("RemoveDropIn Reload");
-            assertThat(house.cluster.acts()).doesNotHaveDuplicates();
+            assertThat(acts(bot)).isEqualTo("Fence RemoveMember");
+            bot.says("bob", "resume");
+            bot.awaits(RunState.DONE);
+            assertThat(acts(bot)).endsWith("RemoveDropIn Reload");
+            assertThat(bot.cluster.acts()).doesNotHaveDuplicates();
         }
     }
 
     /// What the first steps of a plan have done is taken back.
-    private static void isGivenUp(House house) throws InterruptedException {
-        house.meddler.before("Fence", () -> house.stops("alice"));
-        house.says("bob", "approve " + house.plan(ASK));
-        assertThat(house.awaits(STANDS).text()).startsWith("stopped: Steps 1 to 2 of");
-        var told = house.told();
-        house.says("bob", "abort");
-        assertThat(house.awaitsAfter(told, STANDS).text())
+    private static void isGivenUp(RehearsalBot bot) throws InterruptedException {
+        bot.interceptor.before("Fence", () -> bot.stops("alice"));
+        bot.says("bob", "approve " + bot.plan(ASK));
+        assertThat(bot.awaits(STANDS).text()).startsWith("stopped: Steps 1 to 2 of");
+        var told = bot.told();
+        bot.says("bob", "abort");
+        assertThat(bot.awaitsAfter(told, STANDS).text())
                 .contains("Given up; everything that was changed has been taken back.");
     }
 
     @Test
     void an_abort_before_the_point_of_no_return_starts_what_systemd_kept_starting() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.breakEtcd(2);
-            house.cluster.kill(2);
-            house.cluster.revive(2);
-            var old = house.cluster.memberOn(2);
-            isGivenUp(house);
-            assertThat(acts(house)).isEqualTo("Fence UnmaskAndStart");
-            house.cluster.mendEtcd(2);
-            assertThat(house.cluster.memberOn(2)).isEqualTo(old);
-            assertThat(house.answer("bob", "health")).contains("3 voters, 3 healthy");
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.breakEtcd(2);
+            bot.cluster.kill(2);
+            bot.cluster.revive(2);
+            var old = bot.cluster.memberOn(2);
+            isGivenUp(bot);
+            assertThat(acts(bot)).isEqualTo("Fence UnmaskAndStart");
+            bot.cluster.mendEtcd(2);
+            assertThat(bot.cluster.memberOn(2)).isEqualTo(old);
+            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
         }
     }
 
@@ -65,34 +65,34 @@ class StopAndDriftTest {
     @Test
     void an_abort_starts_a_fenced_voter_again_also_when_another_one_has_died_and_quorum_with_it()
             throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.breakEtcd(2);
-            house.cluster.kill(2);
-            house.cluster.revive(2);
-            house.meddler.before("Fence", () -> {
-                house.cluster.kill(3);
-                house.stops("alice");
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.breakEtcd(2);
+            bot.cluster.kill(2);
+            bot.cluster.revive(2);
+            bot.interceptor.before("Fence", () -> {
+                bot.cluster.kill(3);
+                bot.stops("alice");
             });
-            house.says("bob", "approve " + house.plan(ASK));
-            house.awaits(STANDS);
-            assertThat(house.answer("bob", "health")).contains("without quorum");
-            house.cluster.mendEtcd(2);
-            var told = house.told();
-            house.says("bob", "abort");
-            assertThat(house.awaitsAfter(told, STANDS).text())
+            bot.says("bob", "approve " + bot.plan(ASK));
+            bot.awaits(STANDS);
+            assertThat(bot.answer("bob", "health")).contains("without quorum");
+            bot.cluster.mendEtcd(2);
+            var told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.awaitsAfter(told, STANDS).text())
                     .contains("Given up; everything that was changed has been taken back.");
-            assertThat(house.answer("bob", "health")).contains("3 voters, 2 healthy");
+            assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
         }
     }
 
     @Test
     void an_abort_leaves_stopped_what_somebody_had_stopped_before() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.kill(2);
-            isGivenUp(house);
-            assertThat(acts(house)).isEqualTo("Fence UnmaskAndReload");
-            house.cluster.revive(2);
-            assertThat(house.answer("bob", "health")).contains("3 voters, 3 healthy");
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.kill(2);
+            isGivenUp(bot);
+            assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload");
+            bot.cluster.revive(2);
+            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
         }
     }
 
@@ -100,189 +100,188 @@ class StopAndDriftTest {
     /// has agreed to.
     @Test
     void an_abort_never_starts_etcd_on_an_empty_disk() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            isGivenUp(house);
-            assertThat(acts(house)).isEqualTo("Fence UnmaskAndReload");
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            isGivenUp(bot);
+            assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload");
         }
     }
 
     /// The log of a removed member is not put back: etcd with it says READY and exits.
     @Test
     void an_abort_behind_it_goes_back_to_it_and_says_what_is_left() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.kill(2);
-            var old = house.cluster.memberOn(2);
-            house.meddler.before("SetAside", () -> house.stops("bob"));
-            house.says("bob", "approve " + house.plan(ASK));
-            house.awaits(STANDS);
-            var told = house.told();
-            house.says("bob", "abort");
-            assertThat(house.awaitsAfter(told, STANDS).text())
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.kill(2);
+            var old = bot.cluster.memberOn(2);
+            bot.interceptor.before("SetAside", () -> bot.stops("bob"));
+            bot.says("bob", "approve " + bot.plan(ASK));
+            bot.awaits(STANDS);
+            var told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.awaitsAfter(told, STANDS).text())
                     .contains(
                             "Taken back after step 3: all that could be.",
                             "3 (Remove member " + old + " at 10.0.1.2). Step 3 has no way back");
-            assertThat(acts(house)).isEqualTo("Fence RemoveMember SetAside");
+            assertThat(acts(bot)).isEqualTo("Fence RemoveMember SetAside");
         }
     }
 
     @Test
     void somebody_who_adds_a_member_after_the_plan_was_posted_makes_it_void_and_nothing_is_changed()
             throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            var plan = house.plan(ASK);
-            house.cluster.addBehindOurBack(new Url("http", "10.0.1.9", 2380));
-            house.says("bob", "approve " + plan);
-            assertThat(house.awaits(STANDS).text())
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            var plan = bot.plan(ASK);
+            bot.cluster.addBehindOurBack(new Url("http", "10.0.1.9", 2380));
+            bot.says("bob", "approve " + plan);
+            assertThat(bot.awaits(STANDS).text())
                     .startsWith("void: The cluster is not the one that was approved: ")
                     .contains("appeared: [http://10.0.1.9:2380] learner", "Nothing was changed");
-            assertThat(house.cluster.acts()).isEmpty();
+            assertThat(bot.cluster.acts()).isEmpty();
         }
     }
 
     @Test
     void a_survivor_that_dies_after_the_plan_was_posted_makes_it_void() throws InterruptedException {
-        try (var house = new House(5)) {
-            house.cluster.wipe(2);
-            var plan = house.plan(ASK);
-            house.cluster.kill(3);
-            house.says("bob", "approve " + plan);
-            assertThat(house.awaits(STANDS).text()).startsWith("void:").contains("was healthy, is down");
-            assertThat(house.cluster.acts()).isEmpty();
+        try (var bot = new RehearsalBot(5)) {
+            bot.cluster.wipe(2);
+            var plan = bot.plan(ASK);
+            bot.cluster.kill(3);
+            bot.says("bob", "approve " + plan);
+            assertThat(bot.awaits(STANDS).text()).startsWith("void:").contains("was healthy, is down");
+            assertThat(bot.cluster.acts()).isEmpty();
         }
     }
 
     @Test
     void a_target_that_comes_back_after_the_plan_was_posted_is_not_touched() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.kill(2);
-            var plan = house.plan(ASK);
-            house.cluster.revive(2);
-            house.says("bob", "approve " + plan);
-            assertThat(house.awaits(STANDS).text()).startsWith("void:");
-            assertThat(house.cluster.acts()).isEmpty();
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.kill(2);
+            var plan = bot.plan(ASK);
+            bot.cluster.revive(2);
+            bot.says("bob", "approve " + plan);
+            assertThat(bot.awaits(STANDS).text()).startsWith("void:");
+            assertThat(bot.cluster.acts()).isEmpty();
         }
     }
 
     @Test
     void a_survivor_that_dies_in_the_middle_stops_the_run_and_retry_goes_on_only_when_it_is_back()
             throws InterruptedException {
-        try (var house = new House(5)) {
-            house.cluster.wipe(2);
-            house.meddler.before("WriteDropIn", () -> house.cluster.kill(4));
-            house.says("bob", "approve " + house.plan(ASK));
-            assertThat(house.awaits(STANDS).text())
+        try (var bot = new RehearsalBot(5)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("WriteDropIn", () -> bot.cluster.kill(4));
+            bot.says("bob", "approve " + bot.plan(ASK));
+            assertThat(bot.awaits(STANDS).text())
                     .startsWith("needs a person: The cluster is not the one that was approved: ");
-            var done = acts(house);
+            var done = acts(bot);
             assertThat(done).doesNotContain("Start");
 
-            var told = house.told();
-            house.says("bob", "retry");
-            assertThat(house.awaitsAfter(told, RunState.NEEDS_PERSON, RunState.DONE)
+            var told = bot.told();
+            bot.says("bob", "retry");
+            assertThat(bot.awaitsAfter(told, RunState.NEEDS_PERSON, RunState.DONE)
                             .text())
                     .startsWith("needs a person:");
-            assertThat(acts(house)).as("acts after a retry in the same world").isEqualTo(done);
+            assertThat(acts(bot)).as("acts after a retry in the same world").isEqualTo(done);
 
-            house.cluster.revive(4);
-            house.says("bob", "retry");
-            house.awaits(RunState.DONE);
-            assertThat(house.cluster.acts()).doesNotHaveDuplicates();
-            assertThat(house.answer("bob", "health")).contains("5 voters, 5 healthy");
+            bot.cluster.revive(4);
+            bot.says("bob", "retry");
+            bot.awaits(RunState.DONE);
+            assertThat(bot.cluster.acts()).doesNotHaveDuplicates();
+            assertThat(bot.answer("bob", "health")).contains("5 voters, 5 healthy");
         }
     }
 
     @Test
     void a_second_member_that_dies_between_the_removal_and_the_add_costs_quorum_and_the_run_waits_for_it()
             throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            house.meddler.before("Add", () -> house.cluster.kill(3));
-            house.says("bob", "approve " + house.plan(ASK));
-            assertThat(house.outcome().text()).startsWith("needs a person: ");
-            assertThat(acts(house)).isEqualTo("Fence RemoveMember");
-            house.cluster.revive(3);
-            var told = house.told();
-            house.says("bob", "retry");
-            assertThat(house.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
-            assertThat(house.cluster.acts()).doesNotHaveDuplicates();
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("Add", () -> bot.cluster.kill(3));
+            bot.says("bob", "approve " + bot.plan(ASK));
+            assertThat(bot.outcome().text()).startsWith("needs a person: ");
+            assertThat(acts(bot)).isEqualTo("Fence RemoveMember");
+            bot.cluster.revive(3);
+            var told = bot.told();
+            bot.says("bob", "retry");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.cluster.acts()).doesNotHaveDuplicates();
         }
     }
 
     @Test
     void a_run_that_meets_another_world_on_its_way_back_is_given_up_and_frees_the_cluster()
             throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.kill(2);
-            house.meddler.before("Fence", () -> house.stops("alice"));
-            house.says("bob", "approve " + house.plan(ASK));
-            house.awaits(RunState.STOPPED);
-            house.cluster.addBehindOurBack(new Url("http", "10.0.1.9", 2380));
-            house.says("bob", "abort");
-            assertThat(house.awaits(RunState.NEEDS_PERSON).text())
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.kill(2);
+            bot.interceptor.before("Fence", () -> bot.stops("alice"));
+            bot.says("bob", "approve " + bot.plan(ASK));
+            bot.awaits(RunState.STOPPED);
+            bot.cluster.addBehindOurBack(new Url("http", "10.0.1.9", 2380));
+            bot.says("bob", "abort");
+            assertThat(bot.awaits(RunState.NEEDS_PERSON).text())
                     .contains("The cluster is not the one that was approved", "`abort` once more ends the run");
-            house.says("bob", "abort");
-            assertThat(house.awaits(RunState.FAILED, RunState.VOID).text())
-                    .contains("Given up. Not taken back: steps 2");
-            assertThat(acts(house)).isEqualTo("Fence");
-            assertThat(house.answer("bob", "status")).contains("Nothing is open");
+            bot.says("bob", "abort");
+            assertThat(bot.awaits(RunState.FAILED, RunState.VOID).text()).contains("Given up. Not taken back: steps 2");
+            assertThat(acts(bot)).isEqualTo("Fence");
+            assertThat(bot.answer("bob", "status")).contains("Nothing is open");
         }
     }
 
     @Test
     void a_stop_is_heard_while_a_step_waits_until_it_can_begin() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            house.meddler.before("UnmaskAndReload", () -> {
-                house.cluster.swapDisk(2, house.cluster.leader());
-                house.meddler.afterLooks(12, () -> house.stops("bob"));
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("UnmaskAndReload", () -> {
+                bot.cluster.swapDisk(2, bot.cluster.leader());
+                bot.interceptor.afterLooks(12, () -> bot.stops("bob"));
             });
-            house.says("bob", "approve " + house.plan(ASK));
-            assertThat(house.awaits(STANDS).text()).startsWith("stopped:");
-            assertThat(acts(house)).endsWith("UnmaskAndReload");
+            bot.says("bob", "approve " + bot.plan(ASK));
+            assertThat(bot.awaits(STANDS).text()).startsWith("stopped:");
+            assertThat(acts(bot)).endsWith("UnmaskAndReload");
         }
     }
 
     @Test
     void a_step_that_waited_does_not_begin_in_a_world_that_changed_meanwhile() throws InterruptedException {
-        try (var house = new House(5)) {
-            house.cluster.wipe(2);
-            house.meddler.before("UnmaskAndReload", () -> {
-                house.cluster.swapDisk(2, house.cluster.leader());
-                house.meddler.afterLooks(20, () -> {
-                    house.cluster.wipe(2);
-                    house.cluster.kill(4);
+        try (var bot = new RehearsalBot(5)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("UnmaskAndReload", () -> {
+                bot.cluster.swapDisk(2, bot.cluster.leader());
+                bot.interceptor.afterLooks(20, () -> {
+                    bot.cluster.wipe(2);
+                    bot.cluster.kill(4);
                 });
             });
-            house.says("bob", "approve " + house.plan(ASK));
-            assertThat(house.awaits(STANDS).text())
+            bot.says("bob", "approve " + bot.plan(ASK));
+            assertThat(bot.awaits(STANDS).text())
                     .startsWith("needs a person: The cluster is not the one that was approved: ");
-            assertThat(acts(house)).endsWith("UnmaskAndReload");
+            assertThat(acts(bot)).endsWith("UnmaskAndReload");
         }
     }
 
     @Test
     void a_host_that_reboots_in_the_middle_stops_the_run() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.wipe(2);
-            house.meddler.before("WriteDropIn", () -> house.cluster.reboot(2));
-            house.says("bob", "approve " + house.plan(ASK));
-            assertThat(house.awaits(STANDS).text()).startsWith("needs a person:");
-            assertThat(acts(house)).doesNotContain("Start");
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("WriteDropIn", () -> bot.cluster.reboot(2));
+            bot.says("bob", "approve " + bot.plan(ASK));
+            assertThat(bot.awaits(STANDS).text()).startsWith("needs a person:");
+            assertThat(acts(bot)).doesNotContain("Start");
         }
     }
 
     @Test
     void orders_that_do_not_fit_are_refused_with_those_that_do() throws InterruptedException {
-        try (var house = new House(3)) {
-            assertThat(house.refusal("bob", "stop")).contains("No run is under way in prod-eu.");
-            house.cluster.wipe(2);
-            house.meddler.before("Fence", () -> house.stops("bob"));
-            house.says("bob", "approve " + house.plan(ASK));
-            house.awaits(RunState.STOPPED);
-            assertThat(house.refusal("bob", "retry"))
+        try (var bot = new RehearsalBot(3)) {
+            assertThat(bot.refusal("bob", "stop")).contains("No run is under way in prod-eu.");
+            bot.cluster.wipe(2);
+            bot.interceptor.before("Fence", () -> bot.stops("bob"));
+            bot.says("bob", "approve " + bot.plan(ASK));
+            bot.awaits(RunState.STOPPED);
+            assertThat(bot.refusal("bob", "retry"))
                     .contains("The run is stopped, which `retry` does not fit.", "Say `resume` or `abort`.");
-            assertThat(house.refusal("dave", "abort")).contains("dave neither asked for this run nor may approve it.");
+            assertThat(bot.refusal("dave", "abort")).contains("dave neither asked for this run nor may approve it.");
         }
     }
 }

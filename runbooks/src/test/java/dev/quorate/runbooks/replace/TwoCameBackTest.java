@@ -3,7 +3,7 @@ package dev.quorate.runbooks.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunState;
-import dev.quorate.runbooks.stage.House;
+import dev.quorate.runbooks.stage.RehearsalBot;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 class TwoCameBackTest {
     @Test
     void health_names_the_member_that_has_more_and_the_revision_that_was() throws InterruptedException {
-        try (var house = new House(3)) {
-            assertThat(house.reply("alice", "health").text()).startsWith("prod-eu is healthy: ");
-            house.cluster.comeBackAt(1, List.of(2, 3));
-            assertThat(house.reply("alice", "health").text())
+        try (var bot = new RehearsalBot(3)) {
+            assertThat(bot.reply("alice", "health").text()).startsWith("prod-eu is healthy: ");
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            assertThat(bot.reply("alice", "health").text())
                     .contains(
                             "revision was 41 at ",
                             " and is 1 now",
@@ -27,9 +27,9 @@ class TwoCameBackTest {
 
     @Test
     void nobody_replaces_it() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.comeBackAt(20, List.of(2, 3));
-            assertThat(house.refusal("alice", "replace member 10.0.1.1 because it does not come back"))
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.comeBackAt(20, List.of(2, 3));
+            assertThat(bot.refusal("alice", "replace member 10.0.1.1 because it does not come back"))
                     .contains("the healthy two hold revision 20, 10.0.1.1 has revision 41");
         }
     }
@@ -37,41 +37,41 @@ class TwoCameBackTest {
     /// Its log is read once more when its unit is held down.
     @Test
     void a_run_stops_before_the_point_of_no_return() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.breakEtcd(1);
-            house.cluster.kill(1);
-            house.cluster.revive(1);
-            var plan = house.plan("replace member 10.0.1.1 because it does not come back");
-            house.meddler.before("Fence", () -> house.cluster.comeBackAt(20, List.of(2, 3)));
-            house.says("bob", "approve " + plan);
-            assertThat(house.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.breakEtcd(1);
+            bot.cluster.kill(1);
+            bot.cluster.revive(1);
+            var plan = bot.plan("replace member 10.0.1.1 because it does not come back");
+            bot.interceptor.before("Fence", () -> bot.cluster.comeBackAt(20, List.of(2, 3)));
+            bot.says("bob", "approve " + plan);
+            assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
                     .contains("the healthy two hold revision 20, 10.0.1.1 has revision 4");
-            assertThat(house.cluster.members()).hasSize(3);
+            assertThat(bot.cluster.members()).hasSize(3);
         }
     }
 
     /// Beside the other two it would be overwritten.
     @Test
     void an_abort_does_not_start_it_again() throws InterruptedException {
-        try (var house = new House(3)) {
-            house.cluster.breakEtcd(1);
-            house.cluster.kill(1);
-            house.cluster.revive(1);
-            var plan = house.plan("replace member 10.0.1.1 because it does not come back");
-            house.meddler.before("Fence", () -> house.cluster.comeBackAt(20, List.of(2, 3)));
-            house.says("bob", "approve " + plan);
-            assertThat(house.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.breakEtcd(1);
+            bot.cluster.kill(1);
+            bot.cluster.revive(1);
+            var plan = bot.plan("replace member 10.0.1.1 because it does not come back");
+            bot.interceptor.before("Fence", () -> bot.cluster.comeBackAt(20, List.of(2, 3)));
+            bot.says("bob", "approve " + plan);
+            assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
                     .contains(
                             "End this run with `abort`, which leaves etcd stopped there",
                             "`abort` begins with step 2: unmask, start unless it has more data.");
-            house.cluster.mendEtcd(1);
-            house.says("bob", "abort");
-            assertThat(house.awaits(RunState.FAILED).text())
+            bot.cluster.mendEtcd(1);
+            bot.says("bob", "abort");
+            assertThat(bot.awaits(RunState.FAILED).text())
                     .contains(
                             "10.0.1.1 has data that the cluster lacks: the healthy two hold revision 20, 10.0.1.1 has"
                                     + " revision 41",
                             "Keep etcd stopped there, and ask `recover cluster from 10.0.1.1`.");
-            assertThat(house.kinds()).isEqualTo("Fence UnmaskAndReload");
+            assertThat(bot.kinds()).isEqualTo("Fence UnmaskAndReload");
         }
     }
 }

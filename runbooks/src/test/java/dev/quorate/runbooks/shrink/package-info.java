@@ -1,4 +1,4 @@
-/// Specs of the replacement, on the rehearsal ports.
+/// Tests of the replacement, on the rehearsal ports.
 @NullMarked
 package dev.quorate.runbooks.shrink;
 

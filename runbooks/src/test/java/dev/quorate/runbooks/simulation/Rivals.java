@@ -15,27 +15,27 @@ final class Rivals {
     private static final int PATIENCE = 14;
 
     private final World world;
-    private final Crowd crowd;
+    private final SimulatedPeople people;
     private int orders;
 
-    Rivals(World world, Crowd crowd) {
+    Rivals(World world, SimulatedPeople people) {
         this.world = world;
-        this.crowd = crowd;
+        this.people = people;
     }
 
     void ask(Story story, int leading) {
         var ask = story.ask(leading) + BECAUSE;
-        crowd.asks("alice", ask, Duration.ofSeconds(1));
+        people.asks("alice", ask, Duration.ofSeconds(1));
         for (var left = world.chance.upTo(3); left > 0; left--) {
-            crowd.asks(
+            people.asks(
                     anybody(),
                     rival(story, leading),
                     world.chance.is(0.5) ? world.chance.seconds(1, 20) : world.chance.seconds(1, 300));
         }
-        crowd.asks("carol", ask, world.chance.seconds(300, 900));
-        crowd.asks(anybody(), rival(story, leading), world.chance.seconds(500, 1200));
+        people.asks("carol", ask, world.chance.seconds(300, 900));
+        people.asks(anybody(), rival(story, leading), world.chance.seconds(500, 1200));
         for (var left = world.chance.upTo(3); left > 0; left--) {
-            crowd.asks(anybody(), world.chance.is(0.5) ? "status" : "health", world.chance.seconds(1, 1200));
+            people.asks(anybody(), world.chance.is(0.5) ? "status" : "health", world.chance.seconds(1, 1200));
         }
     }
 
@@ -62,7 +62,7 @@ final class Rivals {
         var rest = card.request().rule().typeClusterName() ? " on prod-eu" + BECAUSE : "";
         for (var other : ON_CALL) {
             if (!other.equals(asker) && world.chance.is(0.9)) {
-                crowd.asks(other, "approve " + plan + rest, world.chance.is(0.5) ? meeting() : soon());
+                people.asks(other, "approve " + plan + rest, world.chance.is(0.5) ? meeting() : soon());
             }
         }
         sometimes(0.3, asker, "approve " + plan + rest);
@@ -72,13 +72,13 @@ final class Rivals {
         sometimes(0.1, anybody(), "deny " + plan + " because no");
         sometimes(0.05, asker, "withdraw " + plan);
         if (world.chance.is(0.3)) {
-            crowd.asks(anybody(), "approve " + plan + rest, world.chance.seconds(600, 1300));
+            people.asks(anybody(), "approve " + plan + rest, world.chance.seconds(600, 1300));
         }
     }
 
     private void sometimes(double probability, String who, String text) {
         if (world.chance.is(probability)) {
-            crowd.asks(who, text, soon());
+            people.asks(who, text, soon());
         }
     }
 
@@ -102,9 +102,9 @@ final class Rivals {
         if (!order.isEmpty() && orders < PATIENCE && world.chance.is(0.8)) {
             orders++;
             var when = world.chance.is(0.5) ? world.chance.seconds(0, 5) : world.chance.seconds(1, 60);
-            crowd.asks(anybody(), order + named(run), when);
+            people.asks(anybody(), order + named(run), when);
             if (world.chance.is(0.5)) {
-                crowd.asks(anybody(), crossing(run.state(), order) + named(run), when);
+                people.asks(anybody(), crossing(run.state(), order) + named(run), when);
             }
         }
     }

@@ -46,7 +46,7 @@ final class World {
     final Pace pace;
     final Witness witness = new Witness(this);
     final Truth truth = new Truth(this);
-    final Crowd people = new Crowd(this);
+    final SimulatedPeople people = new SimulatedPeople(this);
     /// How much has befallen the cluster so far.
     int faults;
 
@@ -138,7 +138,7 @@ final class World {
                                 new Wire(this, self))),
                         Runbooks.all(),
                         Policy.standard(),
-                        Crowd.roster(),
+                        SimulatedPeople.roster(),
                         new Keeping(this, self).store(),
                         self)));
         truth.begins();

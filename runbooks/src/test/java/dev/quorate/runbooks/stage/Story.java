@@ -249,10 +249,10 @@ public enum Story {
     }
 
     /// A house in which it has all happened.
-    public House begin() {
-        var house = new House(size(), version);
-        befall(house.cluster);
-        return house;
+    public RehearsalBot begin() {
+        var bot = new RehearsalBot(size(), version);
+        befall(bot.cluster);
+        return bot;
     }
 
     public Size size() {
@@ -280,8 +280,8 @@ public enum Story {
     }
 
     /// With who leads in that house, and who does not.
-    public String ask(House house) {
-        return ask(house.leading());
+    public String ask(RehearsalBot bot) {
+        return ask(bot.leading());
     }
 
     /// With the number of the host that leads.

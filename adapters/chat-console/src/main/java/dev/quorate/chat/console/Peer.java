@@ -19,7 +19,7 @@ record Peer(String user, boolean root, Optional<String> login) {
         this(user, root, Optional.empty());
     }
 
-    /// Where peers come from. Specs put other people behind their own sockets with it.
+    /// Where peers come from. Tests put other people behind their own sockets with it.
     interface Source {
         Peer of(SocketChannel channel) throws IOException;
     }

@@ -1,4 +1,4 @@
-/// Specs of the terminal chat, on real sockets in a directory of their own.
+/// Tests of the terminal chat, on real sockets in a directory of their own.
 @NullMarked
 package dev.quorate.chat.console;
 

@@ -1,4 +1,4 @@
-/// Specs of where and who, of what a call came to, and of what stands in Discord then.
+/// Tests of where and who, of what a call came to, and of what stands in Discord then.
 @NullMarked
 package dev.quorate.chat.discord.api;
 

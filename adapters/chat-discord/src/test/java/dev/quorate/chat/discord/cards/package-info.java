@@ -1,4 +1,4 @@
-/// Specs of what Discord is shown.
+/// Tests of what Discord is shown.
 @NullMarked
 package dev.quorate.chat.discord.cards;
 

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.fake;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What goes wrong with Discord, switched on by a spec. All off at first.
+/// What goes wrong with Discord, switched on by a test. All off at first.
 public final class Faults {
     /// What happens to one call of the REST API.
     enum Fate {

@@ -85,7 +85,7 @@ final class Pace {
         return Answer.none().with(told(route, limit, bucket, now));
     }
 
-    /// A refusal that a spec wants, to be respected like any other.
+    /// A refusal that a test wants, to be respected like any other.
     synchronized Answer stormed(Route route, String key, double seconds, String scope) {
         var now = clock.now();
         var until = now.plusMillis((long) (seconds * 1e3));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /// A slash command as somebody fills it in. Discord's apps offer only what is registered and send only what
-/// fits it; a spec that wants anything else is wrong, and is told so.
+/// fits it; a test that wants anything else is wrong, and is told so.
 final class Slash {
     private static final int BOOLEAN = 5;
     private static final int USER = 6;

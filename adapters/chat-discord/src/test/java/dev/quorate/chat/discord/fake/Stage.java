@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The guilds with their people, roles and channels, and how a spec changes them.
+/// The guilds with their people, roles and channels, and how a test changes them.
 public final class Stage {
     private final World world;
     private final FakeMessages messages;

@@ -156,7 +156,7 @@ final class World {
         return Optional.ofNullable(rooms.get(id));
     }
 
-    /// Of a spec, which knows that it is there.
+    /// Of a test, which knows that it is there.
     Room room(String id) {
         return findRoom(id).orElseThrow(() -> new AssertionError("there is no channel " + id));
     }

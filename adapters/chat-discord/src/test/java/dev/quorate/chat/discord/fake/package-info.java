@@ -1,4 +1,4 @@
-/// Discord as it is documented, strict: what it limits and what it refuses. For specs only.
+/// Discord as it is documented, strict: what it limits and what it refuses. For tests only.
 @NullMarked
 package dev.quorate.chat.discord.fake;
 

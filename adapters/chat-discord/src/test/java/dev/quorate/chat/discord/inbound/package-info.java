@@ -1,4 +1,4 @@
-/// Specs of the way in, against a Discord on loopback.
+/// Tests of the way in, against a Discord on loopback.
 @NullMarked
 package dev.quorate.chat.discord.inbound;
 

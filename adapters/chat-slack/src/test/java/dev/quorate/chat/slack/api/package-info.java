@@ -1,4 +1,4 @@
-/// Specs of where and who.
+/// Tests of where and who.
 @NullMarked
 package dev.quorate.chat.slack.api;
 

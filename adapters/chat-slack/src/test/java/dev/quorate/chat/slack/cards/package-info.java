@@ -1,4 +1,4 @@
-/// Specs of the cards and lines, and of how harmless they are.
+/// Tests of the cards and lines, and of how harmless they are.
 @NullMarked
 package dev.quorate.chat.slack.cards;
 

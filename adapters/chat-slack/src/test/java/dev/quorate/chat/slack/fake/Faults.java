@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What goes wrong with Slack, switched on by a spec. All off at first.
+/// What goes wrong with Slack, switched on by a test. All off at first.
 public final class Faults {
     /// What happens to one call of the Web API.
     enum Fate {

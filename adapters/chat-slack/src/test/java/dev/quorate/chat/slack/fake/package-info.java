@@ -1,4 +1,4 @@
-/// Slack as it is documented, strict: what it limits and what it refuses. For specs only.
+/// Slack as it is documented, strict: what it limits and what it refuses. For tests only.
 @NullMarked
 package dev.quorate.chat.slack.fake;
 

@@ -1,4 +1,4 @@
-/// Specs of the way in, against the fake Slack.
+/// Tests of the way in, against the fake Slack.
 @NullMarked
 package dev.quorate.chat.slack.inbound;
 

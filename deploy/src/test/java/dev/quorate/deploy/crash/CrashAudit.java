@@ -1,0 +1,128 @@
+package dev.quorate.deploy.crash;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Looks at what a story left, in the record and in the world, and names what must not be.
+final class CrashAudit {
+    private static final Duration SOON = Duration.ofSeconds(2);
+
+    /// In the name of a snapshot. Who was killed before the plan was written is asked anew, maybe a second later.
+    private static final Pattern TIME_OF_THE_PLAN = Pattern.compile("\\d{8}T\\d{6}Z");
+
+    private final StateFolder folder;
+    private final String end;
+    private final List<String> wrongs = new ArrayList<>();
+    private List<String> changes = List.of();
+
+    CrashAudit(StateFolder folder, String end) {
+        this.folder = folder;
+        this.end = end;
+    }
+
+    List<String> wrongs() throws IOException {
+        var entries = folder.entries();
+        var cluster = folder.cluster(new SettableClock(folder.after(SOON, entries)));
+        // What was on its way when the last bot ended arrives at a look.
+        cluster.look(cluster.inventory(List.of()).endpoints().getFirst(), SOON);
+        record(entries);
+        expect(
+                cluster.leastTolerance() >= folder.incident().leastTolerance(),
+                "failure tolerance was down to " + cluster.leastTolerance());
+        changes = Stream.concat(saves(), cluster.acts().stream()).toList();
+        expect(changes.size() == changes.stream().distinct().count(), "done twice: " + changes);
+        if (end.equals("done")) {
+            world(cluster);
+        }
+        return wrongs;
+    }
+
+    private void record(List<Entry> entries) {
+        expect(
+                IntStream.range(0, entries.size()).allMatch(i -> entries.get(i).sequence() == i + 1),
+                "the record has a gap");
+        expect(List.of("done", "needs-person").contains(end), "it ended as: " + end);
+        expect(
+                !entries.isEmpty() && Progress.of(entries).state().word().equals(end),
+                "the record does not say that it ended as: " + end);
+    }
+
+    private void world(SimulatedCluster cluster) {
+        for (var address : folder.incident().hosts()) {
+            var votes = folder.incident().voters().contains(address);
+            if (votes) {
+                members(cluster.look(new Url("http", address, 2379), SOON));
+            }
+            switch (cluster.look(new Address(address), Optional.empty(), SOON)) {
+                case HostView.Unreached _ -> wrongs.add(address + " cannot be reached");
+                case HostView.Reached reached -> host(reached, votes);
+            }
+        }
+    }
+
+    private void members(EndpointView seen) {
+        switch (seen) {
+            case EndpointView.Silent silent -> wrongs.add(silent.endpoint() + " is silent: " + silent.why());
+            case EndpointView.Answered answered -> {
+                var voters = answered.reading() instanceof EndpointView.Current(_, var members, _)
+                        ? members.stream()
+                                .filter(Member::voter)
+                                .filter(Member::started)
+                                .map(member ->
+                                        member.peerUrls().getFirst().address().value())
+                                .collect(Collectors.toSet())
+                        : Set.of();
+                expect(voters.equals(folder.incident().voters()), answered.endpoint() + " counts " + voters);
+            }
+        }
+    }
+
+    private void host(HostView.Reached reached, boolean votes) {
+        var unit = reached.unit().orElseThrow();
+        expect(
+                !votes || (unit.activeState().equals("active") && !unit.masked()),
+                unit.name() + " on " + reached.address() + " is " + unit.loadState());
+        expect(!unit.needsReload(), "systemd on " + reached.address() + " has not read its files");
+        var left = unit.dropIns().stream()
+                .map(HostView.DropIn::path)
+                .filter(path -> !path.startsWith("/etc/"))
+                .toList();
+        expect(left.isEmpty(), "left on " + reached.address() + ": " + left);
+    }
+
+    /// Every changing act that took effect, and before them the snapshots, which are made once like the others.
+    List<String> changes() {
+        return changes;
+    }
+
+    private Stream<String> saves() throws IOException {
+        return Files.readAllLines(folder.world()).stream()
+                .filter(line -> line.contains("\tSave\t"))
+                .map(line -> "Save " + line.substring(line.lastIndexOf('\t') + 1))
+                .map(save -> TIME_OF_THE_PLAN.matcher(save).replaceFirst("TIME"));
+    }
+
+    private void expect(boolean holds, String wrong) {
+        if (!holds) {
+            wrongs.add(wrong);
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dev.quorate.deploy.incidents;
+
+import dev.quorate.chat.discord.DiscordChat;
+import dev.quorate.chat.discord.fake.FakeDiscord;
+import dev.quorate.chat.slack.SlackChat;
+import dev.quorate.chat.slack.fake.FakeSlack;
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Progress;
+import dev.quorate.journal.SqliteJournal;
+import dev.quorate.runbooks.Runbooks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// A whole bot in real time: record on disk, both chats, a cluster in memory for each incident. The acts of all runs
+/// wait until they are let go together.
+final class BotWithBothChats implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final Clock clock = new WallClock();
+    private final CountDownLatch gate = new CountDownLatch(1);
+    private final FakeSlack slack;
+    private final FakeDiscord discord;
+    private final SqliteJournal journal;
+    private final Store store;
+    private final List<BusyCluster> clusters;
+    private final Engine engine;
+    private final SlackChat slackChat;
+    private final DiscordChat discordChat;
+
+    BotWithBothChats(List<Incident> incidents, Path record, Duration act) throws InterruptedException {
+        slack = FakeSlack.start(new WallClock());
+        slack.forgetsWhatIsAcknowledged();
+        discord = FakeDiscord.start(new dev.quorate.chat.discord.fake.WallClock());
+        fill(incidents);
+        journal = SqliteJournal.open(record);
+        store = journal.store();
+        clusters = incidents.stream()
+                .map(incident -> new BusyCluster(
+                        incident,
+                        new SimulatedCluster(new ClusterName(incident.name()), 3, clock),
+                        clock,
+                        gate,
+                        act,
+                        new AtomicInteger()))
+                .toList();
+        engine = new Engine(new Engine.Parts(
+                clusters.stream().map(BotWithBothChats::watched).toList(),
+                Runbooks.all(),
+                Policy.standard(),
+                Engineer.roster(),
+                store,
+                clock));
+        slackChat = new SlackChat(
+                new dev.quorate.chat.slack.Settings(
+                        slack.apiUrl(),
+                        new dev.quorate.chat.slack.api.Token(FakeSlack.BOT_TOKEN),
+                        new dev.quorate.chat.slack.Settings.Mode.Socket(
+                                new dev.quorate.chat.slack.api.Token(FakeSlack.APP_TOKEN))),
+                store,
+                _ -> List.of(),
+                engine::via,
+                clock);
+        discordChat = new DiscordChat(
+                new dev.quorate.chat.discord.Settings(
+                        discord.apiUrl(),
+                        Optional.of(discord.gatewayUrl()),
+                        new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN),
+                        Set.of(FakeDiscord.GUILD)),
+                new DiscordChat.Commands(engine.offers(), engine::candidates),
+                store,
+                _ -> List.of(),
+                engine::via,
+                clock);
+        start();
+    }
+
+    private static Engine.Watched watched(BusyCluster cluster) {
+        return new Engine.Watched(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
+    }
+
+    private void fill(List<Incident> incidents) {
+        var all = new ArrayList<>(Incident.everybody());
+        all.add(Engineer.FLOODER);
+        all.forEach(one -> {
+            slack.person(one.slack());
+            discord.person(one.discord());
+        });
+        var members = all.stream().map(Engineer::slack).toArray(String[]::new);
+        incidents.forEach(incident -> {
+            slack.channel(incident.slackRoom(), members);
+            discord.channel(incident.discordRoom());
+        });
+    }
+
+    private void start() {
+        engine.connect(List.of(slackChat, discordChat));
+        engine.recover();
+        slackChat.start(engine);
+        discordChat.start(engine);
+        Waiting.until("a socket", PATIENCE, () -> slack.openSockets() > 0);
+        Waiting.until(
+                "the gateway",
+                PATIENCE,
+                () -> discordChat
+                        .reach()
+                        .filter(ConnectionState.Ready.class::isInstance)
+                        .isPresent());
+        Waiting.until(
+                "the commands",
+                PATIENCE,
+                () -> !discord.commands(FakeDiscord.GUILD).isEmpty());
+    }
+
+    /// All of them lose a member in one moment.
+    void fail() {
+        clusters.forEach(cluster -> cluster.cluster().wipe(2));
+    }
+
+    void letGo() {
+        gate.countDown();
+    }
+
+    FakeSlack slack() {
+        return slack;
+    }
+
+    FakeDiscord discord() {
+        return discord;
+    }
+
+    int linesSaid() {
+        return clusters.stream().mapToInt(cluster -> cluster.said().get()).sum();
+    }
+
+    List<Progress> runs() {
+        return journal.runs().stream()
+                .map(run -> Progress.of(journal.entries(run)))
+                .toList();
+    }
+
+    /// What the sender of this chat remembers under the key, after the channel.
+    Optional<String> memo(String chat, String key) {
+        return store.outbox().memo(chat, key).map(posted -> posted.substring(posted.indexOf(' ') + 1));
+    }
+
+    boolean showsWhole(Progress run, boolean atSlack) {
+        return atSlack ? slackChat.showsWhole(run.run()) : discordChat.showsWhole(run.run());
+    }
+
+    boolean isAllTold() {
+        return store.outbox().waiting("slack", 0, 1).isEmpty()
+                && store.outbox().waiting("discord", 0, 1).isEmpty();
+    }
+
+    @Override
+    public void close() {
+        slackChat.close();
+        discordChat.close();
+        engine.close();
+        journal.close();
+        slack.close();
+        discord.close();
+    }
+}

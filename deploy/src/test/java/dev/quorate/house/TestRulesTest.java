@@ -1,0 +1,52 @@
+package dev.quorate.house;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/// A green run means that every test ran and that each could have failed.
+final class TestRulesTest {
+    private static final Pattern SKIPS = Pattern.compile(
+            "@(Disabled|Enabled(If|On|For)|Ignore)\\w*|\\bAssumptions\\b|\\bassum(e|ing)(That|True|False)\\b");
+    private static final Pattern SLEEPS = Pattern.compile("\\b(Thread|TimeUnit\\.\\w+)\\.sleep\\(");
+    private static final Pattern MOCKS = Pattern.compile("^import (static )?(org\\.mockito|org\\.easymock|io\\.mockk)");
+
+    @Test
+    void no_test_is_skipped() {
+        assertThat(linesOfTestsWith(SKIPS)).isEmpty();
+    }
+
+    @Test
+    void no_test_sleeps() {
+        assertThat(linesOfTestsWith(SLEEPS))
+                .as("a test waits for a sign with a deadline, or turns a SettableClock")
+                .isEmpty();
+    }
+
+    @Test
+    void no_test_mocks() {
+        assertThat(linesOfTestsWith(MOCKS)).isEmpty();
+    }
+
+    private static List<String> linesOfTestsWith(Pattern unwanted) {
+        List<Path> tests = Tree.sources().stream().filter(TestRulesTest::isTest).toList();
+        assertThat(tests).as("tests found below %s", Tree.root()).isNotEmpty();
+        return tests.stream()
+                .flatMap(file -> Tree.text(file)
+                        .lines()
+                        .filter(line -> unwanted.matcher(line).find())
+                        .map(line -> Tree.root().relativize(file) + ": " + line.strip()))
+                .toList();
+    }
+
+    /// Tests about real hosts are under `lab`, where waiting for a machine is part of the matter.
+    private static boolean isTest(Path file) {
+        String path = Tree.root().relativize(file).toString();
+        return (path.contains("src/test/") || path.startsWith("adapters/contract/"))
+                && !path.contains("/lab/")
+                && !file.endsWith("TestRulesTest.java");
+    }
+}

@@ -1,0 +1,303 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.rehearsal.SimulatedCluster.Mishap;
+import dev.quorate.core.rehearsal.SimulatedCluster.Size;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// A disaster in which more goes wrong, and the two people that it takes.
+class RecoverTroubleTest {
+    private static final String ASK = "recover cluster from 10.0.1.1";
+    private static final String WHY = " because the rack lost power";
+
+    private static RehearsalBot loneSurvivor() {
+        var bot = new RehearsalBot(new Size(3, 0, 0));
+        bot.cluster.kill(1);
+        bot.cluster.wipe(2);
+        bot.cluster.wipe(3);
+        return bot;
+    }
+
+    @Test
+    void it_takes_two_who_did_not_ask_and_type_the_cluster_s_name() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            var plan = bot.plan(ASK + WHY);
+            assertThat(bot.refusal("bob", "approve " + plan + WHY)).contains("prod-eu");
+            assertThat(bot.refusal("alice", "approve " + plan + " on prod-eu" + WHY))
+                    .contains("whoever asks never approves");
+            bot.says("bob", "approve " + plan + " on prod-eu" + WHY);
+            assertThat(bot.answer("bob", "status")).contains("waiting");
+            assertThat(bot.cluster.acts()).isEmpty();
+            bot.says("carol", "approve " + plan + " on prod-eu" + WHY);
+            assertThat(bot.outcome().text()).startsWith("done: ");
+        }
+    }
+
+    @Test
+    void a_quorum_that_came_back_after_the_plan_was_posted_makes_it_void() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.wipe(3);
+            bot.cluster.kill(2);
+            bot.cluster.breakEtcd(2);
+            bot.cluster.kill(1);
+            var plan = bot.plan(ASK + WHY);
+            bot.cluster.mendEtcd(2);
+            bot.cluster.revive(1);
+            bot.cluster.revive(2);
+            bot.approve(plan);
+            assertThat(bot.outcome().text()).startsWith("void: ").contains("Nothing was changed");
+            assertThat(bot.cluster.acts()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_lost_host_that_wakes_up_stops_everything_before_the_survivor_starts_alone() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.kill(1);
+            bot.cluster.wipe(2);
+            bot.cluster.powerOff(3);
+            bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.powerOn(3));
+            bot.runs(ASK + " lost 10.0.1.3");
+            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("10.0.1.3");
+            assertThat(bot.kinds()).doesNotContain("StartAlone");
+        }
+    }
+
+    /// The refusal was on record, and the step was done all the same.
+    @Test
+    void a_step_whose_check_before_it_does_not_hold_is_not_done() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.kill(1);
+            bot.cluster.wipe(2);
+            bot.cluster.freeze(3);
+            bot.cluster.unreachable(3);
+            bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.thaw(3));
+            bot.runs(ASK + " lost 10.0.1.3");
+            assertThat(bot.outcome().text())
+                    .startsWith("needs a person: step 6 failed: http://10.0.1.3:2379 answers as ")
+                    .contains("Say `retry` or `abort`.");
+            assertThat(bot.kinds()).isEqualTo("Fence Fence CopyData WriteDropIn UnmaskAndReload");
+        }
+    }
+
+    @Test
+    void a_survivor_that_reboots_before_its_start_is_not_started() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.interceptor.before("WriteDropIn", () -> bot.cluster.reboot(1));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("boot/10.0.1.1");
+            assertThat(bot.kinds()).doesNotContain("StartAlone");
+        }
+    }
+
+    @Test
+    void before_the_lone_start_an_abort_leaves_everybody_as_they_were() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.interceptor.before("UnmaskAndReload", () -> bot.stops("bob"));
+            bot.runs(ASK);
+            bot.outcome();
+            var told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.outcomeAfter(told).text())
+                    .contains("Given up; everything that was changed has been taken back.");
+            assertThat(bot.kinds()).doesNotContain("Start");
+            assertThat(bot.plan(ASK + WHY)).isNotEmpty();
+        }
+    }
+
+    /// etcd-io/etcd#12285: 3.4.13 panics at each such start. The drop-in that makes it a cluster of one was left in
+    /// place, and would throw all others out at the next restart.
+    @Test
+    void a_survivor_that_does_not_stand_alone_gets_its_copy_back_and_loses_the_drop_in() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.interceptor.before("StartAlone", () -> bot.cluster.breakEtcd(1));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).contains("after 120 s", "Say `retry` or `abort`.");
+            isTakenBack(bot);
+        }
+    }
+
+    @Test
+    void until_the_drop_in_is_gone_an_abort_goes_back_behind_the_lone_start() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.interceptor.before("RemoveDropIn", () -> bot.stops("bob"));
+            bot.runs(ASK);
+            bot.outcome();
+            isTakenBack(bot);
+        }
+    }
+
+    private static void isTakenBack(RehearsalBot bot) throws InterruptedException {
+        var told = bot.told();
+        bot.says("bob", "abort");
+        assertThat(bot.outcomeAfter(told).text())
+                .contains("Given up; everything that was changed has been taken back.");
+        assertThat(bot.kinds())
+                .contains("Fence SetAside PutBack")
+                .containsOnlyOnce("RemoveDropIn")
+                .endsWith("UnmaskAndReload UnmaskAndReload UnmaskAndReload");
+        bot.cluster.mendEtcd(1);
+        told = bot.told();
+        bot.runs(ASK);
+        assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
+    }
+
+    @Test
+    void a_joiner_that_never_starts_can_be_taken_out_and_what_was_recovered_stays() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.interceptor.before("Start", () -> bot.cluster.breakEtcd(2));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).contains("does not answer yet", "Say `retry` or `abort`.");
+            var told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.outcomeAfter(told).text()).contains("Taken back after step 10: all that could be.");
+            assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy");
+        }
+    }
+
+    /// Nobody said so, and the cluster stayed one of one.
+    @Test
+    void an_abort_after_the_lone_start_names_each_host_that_is_held_down_and_its_way_back()
+            throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            bot.interceptor.before("Add", () -> bot.stops("bob"));
+            bot.runs(ASK);
+            bot.outcome();
+            var told = bot.told();
+            bot.says("bob", "abort");
+            var last = bot.outcomeAfter(told).text();
+            assertThat(last)
+                    .contains(
+                            " etcd2.service on 10.0.1.2 is held down: it is masked, and no boot starts it. It is no"
+                                + " member now. To bring it back, type on 10.0.1.2 `rm -f"
+                                + " /run/systemd/system.control/etcd2.service; systemctl daemon-reload`, which starts"
+                                + " and deletes nothing; then ask `add member ",
+                            " etcd2.service on 10.0.1.3 is held down: ",
+                            "etcd2.service; systemctl daemon-reload` and `mv -nT /var/lib/etcd2/member"
+                                    + " /var/lib/etcd2/member.quorate-20261122T021140Z`, which");
+            assertThat(bot.answer("bob", "health"))
+                    .startsWith("prod-eu is up, but most of its members are gone: 1 voter, 1 healthy")
+                    .contains("ALONE    my configuration has 3 endpoints, and 1 voter is left: losing 10.0.1.1 loses"
+                            + " the cluster");
+
+            unmasks(bot, 2);
+            told = bot.told();
+            bot.runs(last.replaceAll("(?s).*`(add member \\w+ at 10.0.1.2)`.*", "$1"));
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("2 voters, 2 healthy");
+            assertThat(bot.answer("bob", "health")).startsWith("prod-eu is healthy");
+        }
+    }
+
+    private static void unmasks(RehearsalBot bot, int number) {
+        var host = new Address("10.0.1." + number);
+        var _ = bot.cluster.act(new Action.UnmaskAndReload(host, "etcd2.service"), Duration.ofSeconds(1));
+    }
+
+    /// A member that runs does not tell what it has not committed, and that may have been acknowledged.
+    @Test
+    void a_host_that_turns_out_to_hold_more_stops_everything_before_the_lone_start() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(5, 0, 0))) {
+            List.of(5, 4).forEach(bot.cluster::wipe);
+            bot.cluster.kill(2);
+            bot.cluster.wipe(3);
+            bot.cluster.kill(1);
+            bot.interceptor.before("Fence", () -> bot.cluster.comeBackAt(99, List.of(2)));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text())
+                    .contains(
+                            "10.0.1.2 holds more than 10.0.1.1: revision 99, ",
+                            "End this run with `abort`, and ask `recover cluster from 10.0.1.2`.");
+            assertThat(bot.kinds()).isEqualTo("Fence Fence Fence Fence Fence");
+        }
+    }
+
+    /// Started again under its old id, it would vote and know nothing of what it has agreed to.
+    @Test
+    void a_wiped_disk_is_left_out_of_the_joint_start_and_replaced_afterwards() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            var old = bot.cluster.memberOn(3);
+            bot.cluster.wipe(3);
+            bot.cluster.kill(2);
+            bot.cluster.kill(1);
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 2 healthy");
+            assertThat(bot.kinds()).isEqualTo("Start Start");
+            var told = bot.told();
+            bot.runs("replace member 10.0.1.3");
+            assertThat(bot.outcomeAfter(told).text()).contains("3 voters, 3 healthy");
+            assertThat(bot.cluster.memberOn(3)).isNotEqualTo(old);
+        }
+    }
+
+    /// Two of three voters have their data; the configuration still names the two that were removed before.
+    @Test
+    void members_that_have_left_do_not_count_while_their_hosts_are_still_endpoints() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(5, 0, 0))) {
+            for (var number : List.of(5, 4)) {
+                var told = bot.told();
+                bot.runs("remove member 10.0.1." + number);
+                bot.outcomeAfter(told);
+                bot.cluster.reboot(number);
+            }
+            bot.cluster.wipe(3);
+            bot.cluster.kill(2);
+            bot.cluster.kill(1);
+            var acts = bot.kinds();
+            var told = bot.told();
+            bot.runs(ASK);
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 2 healthy");
+            assertThat(bot.kinds().substring(acts.length() + 1)).isEqualTo("Start Start");
+        }
+    }
+
+    /// The guard refused the add at each retry, after the point of no return.
+    @Test
+    void before_there_were_learners_the_second_voter_joins_the_lone_one_all_the_same() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0), "3.3.27")) {
+            bot.cluster.kill(1);
+            bot.cluster.wipe(2);
+            bot.cluster.wipe(3);
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy");
+        }
+    }
+
+    @Test
+    void what_the_survivor_never_heard_of_is_lost_and_what_it_had_is_there() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.runs(ASK);
+            bot.outcome();
+            // The survivor is stopped a second time, to get rid of the settings of its lone start.
+            assertThat(bot.cluster.acts())
+                    .filteredOn(act -> !act.equals("Fence 10.0.1.1"))
+                    .doesNotHaveDuplicates();
+            bot.cluster.reboot(1);
+            bot.cluster.reboot(2);
+            bot.cluster.reboot(3);
+            assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
+        }
+    }
+
+    @Test
+    void behind_a_start_without_an_answer_the_journal_of_the_next_host_is_heard() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            List.of(1, 2, 3).forEach(bot.cluster::kill);
+            bot.interceptor.before("Start", () -> bot.cluster.befall(Mishap.ANSWER_LOST));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).startsWith("done: ");
+            assertThat(bot.record().stream()
+                            .filter(RunEvent.Heard.class::isInstance)
+                            .map(event -> ((RunEvent.Heard) event).host().value())
+                            .distinct())
+                    .containsExactlyInAnyOrder("10.0.1.1", "10.0.1.2", "10.0.1.3");
+        }
+    }
+}

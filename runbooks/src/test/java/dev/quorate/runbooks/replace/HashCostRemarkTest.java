@@ -1,0 +1,68 @@
+package dev.quorate.runbooks.replace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.runbooks.stage.Asking;
+import dev.quorate.runbooks.stage.Drawing;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// A member applies no write while it hashes its data. Who approves a plan knows that before.
+class HashCostRemarkTest {
+    private static Plan replacing(long mebibytes) {
+        var scene = Drawing.OLD.dead(3, 2).status(1, status -> inUse(status, mebibytes << 20));
+        return new Asking(new ReplaceMember(), "replace member 10.0.1.2", scene).plan();
+    }
+
+    private static EndpointView.Status inUse(EndpointView.Status now, long bytes) {
+        return new EndpointView.Status(
+                now.clusterId(),
+                now.memberId(),
+                now.version(),
+                now.leader(),
+                now.term(),
+                now.raftIndex(),
+                now.appliedIndex(),
+                bytes,
+                bytes,
+                now.learner(),
+                now.revision());
+    }
+
+    /// systemd gives a start 90 s unless it is told otherwise, and then begins it anew.
+    @Test
+    void a_start_that_gets_a_database_has_no_limit() {
+        assertThat(dropIn(90)).endsWith("\nTimeoutStartSec=infinity\n");
+        assertThat(dropIn(0)).doesNotContain("TimeoutStartSec");
+    }
+
+    private static String dropIn(long startSeconds) {
+        var scene = Drawing.OLD
+                .dead(3, 2)
+                .host(
+                        2,
+                        host -> host.symptoms =
+                                new Symptoms(List.of(), new TreeSet<>(), "", startSeconds, new TreeSet<>(), List.of()));
+        return new Asking(new ReplaceMember(), "replace member 10.0.1.2", scene)
+                .plan().steps().stream()
+                        .flatMap(step -> step.action() instanceof Action.WriteDropIn written
+                                ? Stream.of(written.content())
+                                : Stream.empty())
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    @Test
+    void the_card_says_that_writes_wait_while_it_is_compared() {
+        assertThat(replacing(300).remarks())
+                .contains("the database has 300 MiB in use: when the data is compared, each member reads all of it in"
+                        + " turn, and writes wait meanwhile, longer on a slow disk");
+        assertThat(replacing(64).remarks()).noneMatch(remark -> remark.contains("writes wait"));
+    }
+}

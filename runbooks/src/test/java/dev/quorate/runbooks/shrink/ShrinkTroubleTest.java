@@ -1,0 +1,130 @@
+package dev.quorate.runbooks.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.rehearsal.SimulatedCluster.Size;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import org.junit.jupiter.api.Test;
+
+/// What may happen before a member is gone, and after it.
+class ShrinkTroubleTest {
+    private static final String ASK = "remove member 10.0.1.2";
+
+    /// Of so many voters, and the one on 10.0.1.2 does not lead.
+    private static RehearsalBot following(int voters) {
+        var bot = new RehearsalBot(new Size(voters, 0, 0));
+        if (bot.leading() == 2) {
+            bot.leads(3);
+        }
+        return bot;
+    }
+
+    private static String acts(RehearsalBot bot) {
+        return bot.kinds().replace("MoveLeader", "").strip();
+    }
+
+    /// While its host is an endpoint, it is taken for a member's when nobody can be asked.
+    @Test
+    void who_removes_a_member_is_told_which_endpoints_are_left_and_who_replaces_one_is_not()
+            throws InterruptedException {
+        try (var bot = following(5)) {
+            bot.runs(ASK);
+            assertThat(bot.outcome().text())
+                    .contains("`endpoints` in my configuration name the members' hosts: 10.0.1.1, 10.0.1.3,");
+            bot.cluster.wipe(3);
+            var told = bot.told();
+            bot.runs("replace member 10.0.1.3");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").doesNotContain("`endpoints`");
+        }
+    }
+
+    @Test
+    void a_target_that_came_to_lead_is_not_removed_and_nothing_was_changed() throws InterruptedException {
+        try (var bot = following(5)) {
+            var plan = bot.plan(ASK + " because it is time");
+            bot.leads(2);
+            bot.approve(plan);
+            assertThat(bot.outcome().text())
+                    .startsWith("void: Nothing was changed: ")
+                    .contains("leads the cluster; the lead has to move away first.");
+            assertThat(acts(bot)).isEmpty();
+        }
+    }
+
+    @Test
+    void another_voter_that_dies_before_the_removal_makes_the_plan_void() throws InterruptedException {
+        try (var bot = following(5)) {
+            var plan = bot.plan(ASK + " because it is time");
+            bot.cluster.kill(4);
+            bot.approve(plan);
+            assertThat(bot.outcome().text()).startsWith("void: ").contains("was healthy, is down");
+            assertThat(acts(bot)).isEmpty();
+        }
+    }
+
+    /// Its log had been set aside by then, and starting it again could not bring the quorum back.
+    @Test
+    void the_log_of_a_dead_one_stays_until_it_is_removed() throws InterruptedException {
+        try (var bot = following(3)) {
+            bot.cluster.kill(2);
+            bot.interceptor.before("Remove", () -> bot.cluster.kill(bot.leading() == 1 ? 3 : 1));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).contains("no endpoint can read from a quorum");
+            assertThat(acts(bot)).doesNotContain("Fence", "SetAside");
+        }
+    }
+
+    @Test
+    void a_host_that_is_lost_behind_the_removal_leaves_its_fence_to_a_person() throws InterruptedException {
+        try (var bot = following(4)) {
+            bot.interceptor.before("Disable", () -> bot.cluster.powerOff(2));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).contains("SSH to 10.0.1.2 found no route", "Say `retry` or `abort`.");
+            assertThat(acts(bot)).isEqualTo("RemoveMember");
+            bot.cluster.powerOn(2);
+            var told = bot.told();
+            bot.says("bob", "retry");
+            assertThat(bot.outcomeAfter(told).text()).contains("boot/10.0.1.2 was ");
+            told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.outcomeAfter(told).text())
+                    .contains("Step 3 has no way back: a removed id can never return.");
+        }
+    }
+
+    /// It was unmasked, enabled and started again with its old log.
+    @Test
+    void an_abort_behind_the_removal_does_not_start_again_what_was_removed() throws InterruptedException {
+        try (var bot = following(5)) {
+            bot.interceptor.before("SetAside", () -> bot.stops("bob"));
+            bot.runs(ASK);
+            bot.outcome();
+            var told = bot.told();
+            bot.says("bob", "abort");
+            assertThat(bot.outcomeAfter(told).text()).contains("Given up.", "a removed id can never return");
+            assertThat(acts(bot)).isEqualTo("RemoveMember Disable Fence SetAside");
+        }
+    }
+
+    @Test
+    void the_dead_one_of_two_that_are_down_goes_and_the_end_asks_for_no_more_than_was_healthy()
+            throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(5, 0, 0))) {
+            bot.cluster.kill(2);
+            bot.cluster.kill(3);
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("4 voters, 3 healthy");
+            assertThat(bot.cluster.leastTolerance()).isZero();
+        }
+    }
+
+    @Test
+    void a_stale_directory_with_another_member_s_log_is_not_touched() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.swapDisk(2, bot.cluster.memberOn(3));
+            assertThat(bot.refusal("alice", ASK)).contains("a wrong host, a wrong disk or an old copy");
+            assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
+                    .contains("a wrong host, a wrong disk or an old copy");
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.quorate.runbooks.stage;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/// Stands between the engine and its cluster, and lets a test do something at a certain moment: right before an
+/// act, or after so many looks at endpoints. The bot waits meanwhile, so that no test races with it.
+public final class PortInterceptor implements EtcdPort, HostPort {
+    /// What a test does at its moment.
+    public interface Deed {
+        void now() throws InterruptedException;
+    }
+
+    private record Late(AtomicInteger looks, Deed deed) {}
+
+    private final SimulatedCluster cluster;
+    private final Map<String, Deed> deeds = new ConcurrentHashMap<>();
+    private final Map<String, Late> later = new ConcurrentHashMap<>();
+    private final AtomicInteger acts = new AtomicInteger();
+    /// By how many entries each learner is behind what the cluster says of it.
+    public volatile long learnersLag;
+    /// What the cluster holds, where that is much.
+    public volatile Optional<LargeDatabase> database = Optional.empty();
+
+    public PortInterceptor(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /// Once, before the next act of this kind: `Fence`, `Remove`, `Add`, `Start`, `Promote`, ...
+    public void before(String kind, Deed deed) {
+        deeds.put(kind, deed);
+    }
+
+    /// Once, before the act with this number, counted from 1 over all kinds.
+    public void beforeAct(int number, Deed deed) {
+        deeds.put("act " + number, deed);
+    }
+
+    /// How many acts there were so far, over all kinds.
+    public int acts() {
+        return acts.get();
+    }
+
+    /// Once, at the so manieth look at an endpoint from now on.
+    public void afterLooks(int looks, Deed deed) {
+        later.put("look", new Late(new AtomicInteger(looks), deed));
+    }
+
+    @Override
+    public EndpointView look(Url endpoint, Duration deadline) {
+        var late = later.get("look");
+        if (late != null && late.looks().decrementAndGet() == 0) {
+            meddle(late.deed());
+        }
+        var view = lagging(cluster.look(endpoint, deadline));
+        return database.map(large -> large.seen(view)).orElse(view);
+    }
+
+    private EndpointView lagging(EndpointView view) {
+        if (view instanceof EndpointView.Answered(var endpoint, var evidence, var status, var reading)
+                && status.learner()) {
+            var late = new EndpointView.Status(
+                    status.clusterId(),
+                    status.memberId(),
+                    status.version(),
+                    status.leader(),
+                    status.term(),
+                    status.raftIndex(),
+                    status.appliedIndex() - learnersLag,
+                    status.dbBytes(),
+                    status.dbInUseBytes(),
+                    true);
+            return new EndpointView.Answered(endpoint, evidence, late, reading);
+        }
+        return view;
+    }
+
+    @Override
+    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        return cluster.hash(endpoint, revision, deadline);
+    }
+
+    @Override
+    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        return cluster.has(change, endpoint, deadline);
+    }
+
+    @Override
+    public StoredMembers members(Url endpoint, Duration deadline) {
+        return cluster.members(endpoint, deadline);
+    }
+
+    @Override
+    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        beforeAct(call.getClass().getSimpleName());
+        return cluster.call(call, via, deadline);
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        try {
+            return database.isEmpty() || database.get().saves(still, transfer)
+                    ? call(call, via, still)
+                    : new Outcome.NotNow("No snapshot was kept.");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Outcome.NotNow("No snapshot was kept.");
+        }
+    }
+
+    @Override
+    public List<Snapshot> snapshots() {
+        return cluster.snapshots();
+    }
+
+    @Override
+    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+        var view = cluster.look(host, focus, deadline);
+        return database.map(large -> large.seen(view)).orElse(view);
+    }
+
+    @Override
+    public Outcome act(Action.OnHost action, Duration deadline) {
+        beforeAct(action.getClass().getSimpleName());
+        if (action instanceof Action.Start start) {
+            database.ifPresent(large -> large.startsOn(start.host()));
+        }
+        return cluster.act(action, deadline);
+    }
+
+    @Override
+    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        return cluster.readLog(host, dataDirectory, deadline);
+    }
+
+    @Override
+    public Following follow(Address host, String unit, Consumer<String> line) {
+        return cluster.follow(host, unit, line);
+    }
+
+    private void beforeAct(String kind) {
+        Optional.ofNullable(deeds.remove(kind)).ifPresent(PortInterceptor::meddle);
+        Optional.ofNullable(deeds.remove("act " + acts.incrementAndGet())).ifPresent(PortInterceptor::meddle);
+    }
+
+    private static void meddle(Deed deed) {
+        try {
+            deed.now();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
