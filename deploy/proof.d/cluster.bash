@@ -29,7 +29,8 @@ new_cluster() { # ROUND
 empty_member() {
   as_root "$1" <<END
 systemctl kill --signal=KILL etcd2 2>/dev/null; systemctl stop etcd2 2>/dev/null
-rm -rf /run/systemd/system/etcd2.service* /run/quorate
+rm -rf /run/systemd/system/etcd2.service* /run/systemd/system.control /run/quorate
+systemctl --quiet --no-reload enable etcd2
 find $data -mindepth 1 -delete
 sed -i '/INITIAL_CLUSTER_TOKEN/d' $settings
 echo 'Environment="ETCD_INITIAL_CLUSTER_TOKEN=round-$token"' >>$settings
