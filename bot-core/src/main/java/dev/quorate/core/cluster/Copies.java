@@ -230,6 +230,10 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     /// The hour alone is enough for what happened today.
     public String time(Instant at) {
+        return time(at, seen);
+    }
+
+    static String time(Instant at, ClusterState seen) {
         var utc = at.atOffset(ZoneOffset.UTC);
         var today = utc.toLocalDate().equals(seen.at().atOffset(ZoneOffset.UTC).toLocalDate());
         return (today ? TIME : DAY).format(utc) + " UTC";

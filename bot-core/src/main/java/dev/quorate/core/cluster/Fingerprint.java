@@ -72,6 +72,11 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return found;
     }
 
+    /// Whether the log of a member lay on this host.
+    public boolean hasLogOn(Address host) {
+        return facts.getOrDefault("data/" + host, "").contains(" of ");
+    }
+
     public String hex() {
         var text = new StringBuilder();
         facts.forEach((key, value) ->

@@ -32,4 +32,10 @@ public record LogEnd(long term, long index, long commit, long seenTerm, boolean 
     public int compareTo(LogEnd other) {
         return ORDER.compare(this, other);
     }
+
+    /// Whether the other log would win an election against this one, though it ends before what this one knows to be
+    /// committed. Raft rules that out within one history, so the other member has lost data and gone on.
+    public boolean isOverruledBy(LogEnd other) {
+        return other.term > term && other.index < commit;
+    }
 }

@@ -76,9 +76,10 @@ final class Asks {
         if (another.isPresent()) {
             return another.get();
         }
+        var remembered = new FurthestSeen(parts.store().sightings(), ledger).in(seen);
         var planned = runbook.plan(
                 new Ask(wanted.runbook(), queue.name(), wanted.slots(), wanted.reason(), asker),
-                new Hashes(queue.cluster().etcd(), parts.clock()).before(runbook, seen));
+                new Hashes(queue.cluster().etcd(), parts.clock()).before(runbook, remembered));
         return planned instanceof Plan plan && !wanted.preview()
                 ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
                 : planned;

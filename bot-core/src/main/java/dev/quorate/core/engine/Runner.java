@@ -2,6 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.notice.Leavings;
+import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.notice.Summary;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
@@ -123,7 +124,13 @@ final class Runner {
                 steps.needsPerson(mark + " failed: " + progress.last() + ". " + Leavings.of(progress));
             case Next.Finish _ ->
                 close(RunState.DONE, Summary.done(progress, ledger.journal().entries(run), clock.now()));
-            case Next.GiveUp _ -> close(RunState.FAILED, Leavings.afterAbort(progress) + lacking());
+            case Next.GiveUp _ ->
+                close(
+                        RunState.FAILED,
+                        Leavings.afterAbort(progress)
+                                + SetAsideText.of(
+                                        permit.plan(), ledger.journal().entries(run))
+                                + lacking());
             case Next.Wait _, Next.Nothing _ -> false;
         };
     }

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
@@ -47,17 +46,9 @@ record StepAttempt(Plan plan, Mark mark) {
                 : List.of(step().action());
     }
 
-    /// What is done now. On the way back nobody is started who has more than the cluster, or whose data cannot be read:
-    /// beside those who lack it, it would be overwritten. Its unit is unmasked and stays stopped.
+    /// What is done now; on the way back that depends on the look.
     List<Action> actions(ClusterState seen) {
-        return mark.isBack() && seen.health() instanceof ClusterHealth.Clear health
-                ? actions().stream()
-                        .map(action -> action instanceof Action.UnmaskAndStart(var host, var unit)
-                                        && !new Copies(seen, health).mayStart(host)
-                                ? new Action.UnmaskAndReload(host, unit)
-                                : action)
-                        .toList()
-                : actions();
+        return mark.isBack() && step().undo() instanceof Undo.By undo ? undo.actionsIn(seen) : actions();
     }
 
     /// Whether it takes a look at what a stopped member holds.

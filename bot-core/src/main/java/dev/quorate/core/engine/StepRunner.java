@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.notice.Leavings;
+import dev.quorate.core.notice.SetAsideText;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /// One step at a time: look, check, journal the intention, act, journal the outcome, look until it is proven.
 /// Each method answers whether the walk goes on.
@@ -226,6 +229,9 @@ final class StepRunner implements AutoCloseable {
         var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
         hostLog.listen(mark, attempt.action());
         unready = Optional.empty();
+        var extent = attempt.action() instanceof Action.SetAside aside
+                ? SetAsideText.note(looks.atData(seen), aside.host())
+                : Optional.<String>empty();
         if (!ledger.begin(run, new RunEvent.Intended(mark))) {
             return true;
         }
@@ -235,7 +241,9 @@ final class StepRunner implements AutoCloseable {
         acted.view().ifPresent(looks::actedAndSaw);
         hostLog.flush(mark);
         return switch (acted.outcome()) {
-            case Outcome.Done(var notes) -> go(new RunEvent.Acted(mark, notes));
+            case Outcome.Done(var notes) ->
+                go(new RunEvent.Acted(
+                        mark, Stream.concat(notes.stream(), extent.stream()).toList()));
             case Outcome.Unknown(var why) -> go(new RunEvent.Unknown(mark, why));
             case Outcome.NotNow(var why) -> isHeldBack() ? go(new RunEvent.NotDone(mark, why)) : deferred(mark, why);
             case Outcome.Refused(var why) -> {

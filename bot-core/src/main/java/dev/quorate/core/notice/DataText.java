@@ -3,7 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,25 +41,16 @@ final class DataText {
     }
 
     private static String lost(Copies copies, Sighting then) {
-        var kept = Stream.concat(snapshots(copies), aside(copies.seen())).toList();
+        var kept = Stream.concat(snapshots(copies), new KeptCopies(copies.seen()).setAside().stream())
+                .toList();
         return "revision was " + then.revision() + " at " + copies.time(then.at()) + " and is "
                 + copies.cluster().revision() + " now"
                 + (kept.isEmpty() ? "; I know of no snapshot that has more" : "; look at " + String.join(", ", kept));
     }
 
     private static Stream<String> snapshots(Copies copies) {
-        return copies.seen().snapshots().stream()
-                .filter(snapshot -> snapshot.revision() > copies.cluster().revision())
-                .limit(2)
-                .map(snapshot -> "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")");
-    }
-
-    /// Nobody has read how far these go.
-    private static Stream<String> aside(ClusterState seen) {
-        return seen.hosts().stream()
-                .flatMap(host -> host.seen().flatMap(HostView.Facts::data).stream()
-                        .flatMap(data -> data.entries().stream()
-                                .filter(name -> name.startsWith("member.") && !name.endsWith(".sha256"))
-                                .map(name -> data.path() + "/" + name + " on " + host.address())));
+        return new KeptCopies(copies.seen())
+                .snapshotsBeyond(copies.cluster().revision()).stream()
+                        .map(snapshot -> "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")");
     }
 }

@@ -34,10 +34,7 @@ final class HeldDown {
         this.plan = progress.request().plan();
         plan.focus().stream()
                 .map(HostFocus::address)
-                .filter(host -> plan.fingerprint()
-                        .facts()
-                        .getOrDefault("data/" + host, "")
-                        .contains(" of "))
+                .filter(plan.fingerprint()::hasLogOn)
                 .forEach(holding::add);
     }
 

@@ -34,7 +34,8 @@ public final class Summary {
                 verified.isEmpty() ? "" : "; " + verified.getLast().quorum().words();
         return progress.request().plan().title() + members(progress) + quorum + ". Approval to here: "
                 + seconds(Duration.between(progress.permitted(), now)) + " (" + String.join(", ", steps(entries))
-                + ")." + endpoints(progress.request().plan())
+                + ")." + SetAsideText.of(progress.request().plan(), entries)
+                + endpoints(progress.request().plan())
                 + upgrade(progress.request().plan());
     }
 

@@ -25,7 +25,7 @@ public final class Commands {
     private static List<String> proof(Check check, Etcdctl etcdctl) {
         return switch (check) {
             case Check.Anything _ -> List.of();
-            case ClusterCheck.SnapshotSince _, DataCheck.HoldsMost _ -> List.of();
+            case ClusterCheck.SnapshotSince _, DataCheck.HoldsMost _, DataCheck.NotOverruled _ -> List.of();
             case ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
                     ClusterCheck.Leads _,

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.MemberId;
 import java.util.EnumSet;
 import java.util.List;
@@ -99,6 +100,44 @@ public sealed interface DataCheck extends Check {
 
         private static Optional<DataExtent> extent(ClusterState seen, Address host) {
             return seen.facts(host).flatMap(HostView.Facts::data).flatMap(DataExtent::of);
+        }
+    }
+
+    /// None of the others would be elected and overwrite what this host knows to be committed. Asked while etcd is held
+    /// down there.
+    record NotOverruled(Address host, List<Address> others) implements DataCheck {
+        public NotOverruled {
+            others = List.copyOf(others);
+        }
+
+        @Override
+        public String words() {
+            return "none of " + others + " would overwrite what " + host + " holds";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.ALL_STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            for (var other : others) {
+                if (end(seen, host).isEmpty() || end(seen, other).isEmpty()) {
+                    return HoldsMost.unread(end(seen, host).isEmpty() ? host : other);
+                }
+                if (end(seen, host).get().isOverruledBy(end(seen, other).get())) {
+                    return Verdict.never(other + " has less data than " + host
+                            + " and a later term, so it would be elected. Start nothing. End this run with `abort`,"
+                            + " and ask `recover cluster from "
+                            + host + "`");
+                }
+            }
+            return Verdict.holds(words());
+        }
+
+        private static Optional<LogEnd> end(ClusterState seen, Address host) {
+            return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::end);
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import java.util.List;
 
 /// The way back from a step.
@@ -10,6 +13,20 @@ public sealed interface Undo {
     record By(String words, List<Action> actions, Check undone) implements Undo {
         public By {
             actions = List.copyOf(actions);
+        }
+
+        /// The actions for a cluster that looks like this. A member is not started if it has more than the cluster, or
+        /// if its
+        /// data cannot be read: the others would overwrite it. Its unit is unmasked and stays stopped.
+        public List<Action> actionsIn(ClusterState seen) {
+            return seen.health() instanceof ClusterHealth.Clear health
+                    ? actions.stream()
+                            .map(action -> action instanceof Action.UnmaskAndStart(var host, var unit)
+                                            && !new Copies(seen, health).mayStart(host)
+                                    ? new Action.UnmaskAndReload(host, unit)
+                                    : action)
+                            .toList()
+                    : actions;
         }
     }
 

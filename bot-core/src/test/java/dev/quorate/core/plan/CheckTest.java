@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Scene;
@@ -239,6 +240,18 @@ class CheckTest {
                         Scene.of(1).reading(1, new EndpointView.NotCurrent("it takes no write yet")),
                         "not",
                         "it takes no write yet"),
+                row(
+                        "another one lags",
+                        new DataCheck.NotOverruled(Scene.address(2), List.of(Scene.address(1))),
+                        both(298, 10),
+                        "holds",
+                        "would overwrite"),
+                row(
+                        "another one has less and a later term",
+                        new DataCheck.NotOverruled(Scene.address(2), List.of(Scene.address(1))),
+                        both(298, 10).host(1, host -> host.end = Optional.of(new LogEnd(9, 10, 10, 9, false))),
+                        "never",
+                        "10.0.1.1 has less data than 10.0.1.2 and a later term"),
                 row(
                         "nobody has more",
                         new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),

@@ -8,6 +8,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -23,17 +24,27 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A majority still has its data and was only stopped: all are started, none is waited for before all run,
-/// for one alone finds no quorum (k0sproject/k0sctl#561). Nothing is lost, not even the last write.
+/// for one alone finds no quorum (k0sproject/k0sctl#561). Nothing is lost, not even the last write. A member that
+/// the majority is ahead of starts last, after a comparison.
 record JointStart(Ask ask, LostCluster cluster) {
     Plan plan(List<Survivor> survivors) {
         var steps = new ArrayList<Step>();
         var empty = heldDown(survivors);
         empty.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
-        survivors.forEach(one -> steps.add(start(one.place())));
-        var voters = (int)
-                survivors.stream().filter(one -> !one.isLearner(cluster.seen())).count();
-        steps.add(VerifySteps.that(
-                ask, "Verify that " + voters + " voters are healthy", new ClusterCheck.HealthyVoters(voters), 120));
+        var last = startedLast(survivors);
+        var first = survivors.stream().filter(one -> !last.contains(one)).toList();
+        last.stream()
+                .map(Survivor::place)
+                .filter(place -> !place.unit().stopped())
+                .forEach(place -> steps.add(HostSteps.hold(place, Risk.DISASTER, new Check.Anything())));
+        steps.addAll(compareLogs(first));
+        first.forEach(one -> steps.add(start(one.place(), new Check.Anything())));
+        if (!last.isEmpty()) {
+            steps.add(healthy(voters(first)));
+        }
+        last.forEach(one -> steps.addAll(startIfCovered(one)));
+        var voters = voters(survivors);
+        steps.add(healthy(voters));
         steps.add(VerifySteps.sameData(ask, voters));
         empty.forEach(place ->
                 steps.add(HostSteps.unmaskUnchanged(place, new ClusterCheck.HealthyVoters(voters), Risk.DISASTER)));
@@ -50,6 +61,57 @@ record JointStart(Ask ask, LostCluster cluster) {
                         .toList(),
                 remarks(survivors),
                 steps);
+    }
+
+    /// Such a member may merely lag. It may also hold the only copy of another history, if the majority lost its disks
+    /// and has written more since. Logs do not tell these apart; the running majority does.
+    private List<Survivor> startedLast(List<Survivor> survivors) {
+        return survivors.stream()
+                .filter(one -> cluster.isMajority(
+                        survivors.stream().filter(other -> other.isAheadOf(one)).toList()))
+                .toList();
+    }
+
+    /// A majority may need a member that lacks committed entries. That one must not win the election. A running member
+    /// does not tell the term of its last entry, so it is stopped to find out.
+    private List<Step> compareLogs(List<Survivor> first) {
+        var furthest = first.getFirst();
+        var lacking =
+                first.stream().filter(furthest::hasCommittedWhatIsMissingOn).toList();
+        var running = Stream.concat(Stream.of(furthest), lacking.stream())
+                .filter(one -> one.end().isEmpty())
+                .map(Survivor::place)
+                .toList();
+        if (lacking.isEmpty() || running.isEmpty()) {
+            return List.of();
+        }
+        var steps = new ArrayList<Step>();
+        running.forEach(place -> steps.add(HostSteps.hold(place, Risk.DISASTER, new Check.Anything())));
+        var check = new DataCheck.NotOverruled(
+                furthest.place().address(),
+                lacking.stream().map(one -> one.place().address()).toList());
+        steps.add(VerifySteps.that(ask, "Compare the logs, now that nobody writes", check, 120));
+        running.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.DISASTER)
+                .forGood()));
+        return steps;
+    }
+
+    private List<Step> startIfCovered(Survivor one) {
+        var place = one.place();
+        var covered = new DataCheck.DownWithoutMore(one.log().member(), place.address());
+        return place.unit().stopped()
+                ? List.of(start(place, covered))
+                : List.of(
+                        HostSteps.unmaskUnchanged(place, covered, Risk.DISASTER).forGood(), start(place, covered));
+    }
+
+    private int voters(List<Survivor> some) {
+        return (int) some.stream().filter(one -> !one.isLearner(cluster.seen())).count();
+    }
+
+    private Step healthy(int voters) {
+        return VerifySteps.that(
+                ask, "Verify that " + voters + " voters are healthy", new ClusterCheck.HealthyVoters(voters), 120);
     }
 
     /// Members without data whom systemd starts. Together with members that lag they could be a majority and elect
@@ -74,6 +136,10 @@ record JointStart(Ask ask, LostCluster cluster) {
                 + " members have their data and can be started: that loses nothing, so nobody is made a cluster of"
                 + " one");
         survivors.forEach(one -> remarks.add(one.line()));
+        startedLast(survivors)
+                .forEach(one -> remarks.add(
+                        one.place().address() + " starts last, and only if the others have all that it holds"));
+        remarks.addAll(cluster.furtherThan(survivors));
         cluster.memberHosts().stream()
                 .filter(address -> survivors.stream()
                         .noneMatch(one -> one.place().address().equals(address)))
@@ -99,14 +165,14 @@ record JointStart(Ask ask, LostCluster cluster) {
 
     /// Work on a host of a cluster without quorum is a disaster's by its guards; what it can hurt is nothing
     /// here.
-    private Step start(EtcdHost place) {
+    private Step start(EtcdHost place, Check before) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
                 "Start " + unit + " on " + at,
                 Risk.DISASTER,
                 at.value(),
-                new Check.Anything(),
+                before,
                 new Action.Start(at, unit, cluster.peerUrl(place)),
                 new HostCheck.Runs(at, unit),
                 new Undo.NotNeeded(),

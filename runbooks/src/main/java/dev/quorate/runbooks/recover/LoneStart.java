@@ -242,6 +242,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 + String.join(
                         "; ", cluster.survivors().stream().map(Survivor::line).toList()));
         remarks.add("what only the others had is lost; " + discarded());
+        remarks.addAll(cluster.furtherThan(List.of(chosen)));
         together().ifPresent(remarks::add);
         panic().ifPresent(remarks::add);
         StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);

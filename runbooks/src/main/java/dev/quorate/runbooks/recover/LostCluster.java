@@ -5,9 +5,11 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
@@ -144,13 +146,23 @@ record LostCluster(ClusterState seen) {
                 .isPresent();
     }
 
-    /// Whether those who lack what the furthest one knows to be committed are a majority by themselves. Started
-    /// together with it, they would outvote it, and what only it has would be gone.
+    /// Whether those who lack what the furthest one knows to be committed are a majority by themselves, or one of them
+    /// would be elected. Started together with it, they would outvote it, and what only it has would be gone.
     boolean isOutvoted(List<Survivor> together) {
         return together.stream()
-                .anyMatch(furthest -> isMajority(together.stream()
-                        .filter(furthest::hasCommittedWhatIsMissingOn)
-                        .toList()));
+                .anyMatch(furthest -> together.stream().anyMatch(furthest::isOverruledBy)
+                        || isMajority(together.stream()
+                                .filter(furthest::hasCommittedWhatIsMissingOn)
+                                .toList()));
+    }
+
+    /// Warns of snapshots and earlier looks that certainly have more than all of these.
+    List<String> furtherThan(List<Survivor> goingOn) {
+        var most = goingOn.stream()
+                .mapToLong(one -> one.extent().map(DataExtent::atMost).orElse(Long.MAX_VALUE))
+                .max()
+                .orElse(0);
+        return new KeptCopies(seen).warnings(most);
     }
 
     /// Whether these are most of those who vote.

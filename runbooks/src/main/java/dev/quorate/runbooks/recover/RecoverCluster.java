@@ -88,6 +88,11 @@ public final class RecoverCluster implements Runbook {
                             + " of this cluster; there are " + cluster.hostList() + ".",
                     "Use an address.");
         }
+        if (cluster.seen().facts(named.getFirst()).isEmpty()) {
+            return refusals.no(
+                    named.getFirst() + " was said to be lost, so I can neither read nor start what it holds.",
+                    "If it has the data, make it reachable and ask again without `lost`.");
+        }
         var survivors = cluster.survivors();
         var chosen = survivors.stream()
                 .filter(one -> one.place().address().equals(named.getFirst()))
@@ -96,7 +101,8 @@ public final class RecoverCluster implements Runbook {
             return refusals.no(
                     named.getFirst() + " holds no data of a member.",
                     survivors.isEmpty()
-                            ? "No host holds any: ask `restore cluster from SNAPSHOT`."
+                            ? (cluster.unreached().isEmpty() ? "No host" : "No host that I reach")
+                                    + " holds any: ask `restore cluster from SNAPSHOT`."
                             : "The survivors are, the one with the most data first: "
                                     + String.join(
                                             "; ",

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
@@ -186,6 +187,10 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         cluster.survivors()
                 .forEach(one -> remarks.add("WARNING: " + one.line() + " still has data; `recover cluster from "
                         + one.place().address() + "` may lose less"));
+        remarks.addAll(new KeptCopies(cluster.seen()).warnings(snapshot.revision()));
+        cluster.unreached()
+                .forEach(host -> remarks.add("WARNING: I cannot see what " + host.address()
+                        + " holds; behind a broken network it may still serve, with newer data than the snapshot"));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks;

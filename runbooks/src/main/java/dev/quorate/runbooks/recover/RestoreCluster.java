@@ -3,8 +3,10 @@ package dev.quorate.runbooks.recover;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
@@ -39,6 +41,9 @@ public final class RestoreCluster implements Runbook {
         var refusals = new Refusals("I did not plan to restore " + ask.cluster() + ".");
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
+            case ClusterHealth.Clear health
+            when !new KeptCopies(seen).snapshotsBeyond(health.revision()).isEmpty() ->
+                servesLess(new Copies(seen, health), refusals);
             case ClusterHealth.Clear health ->
                 refusals.no(
                         "It has not lost its quorum: " + health.quorum().words() + "; a restore would throw away what"
@@ -46,6 +51,21 @@ public final class RestoreCluster implements Runbook {
                         "For a failed member ask `replace member X`; `health` shows who is down.");
             case ClusterHealth.NoQuorum _ -> planFor(ask, new LostCluster(seen), refusals);
         };
+    }
+
+    /// The members are healthy and hold less than a snapshot, as when all of them came back with empty disks.
+    private static Refusal servesLess(Copies copies, Refusals refusals) {
+        var revision = copies.cluster().revision();
+        var furthest = new KeptCopies(copies.seen()).snapshotsBeyond(revision).getFirst();
+        return refusals.no(
+                "It has a quorum and serves revision " + revision + "; the snapshot of " + copies.time(furthest.at())
+                        + " has revision " + furthest.revision() + ".",
+                copies.unique().stream()
+                        .findFirst()
+                        .map(host -> "First ask `recover cluster from " + host + "`: " + copies.words(host) + ".")
+                        .orElse("If it has lost its data, stop etcd on every member, which ends the service and"
+                                + " deletes nothing. Then ask `restore cluster from "
+                                + furthest.fileName() + "`. What it holds now is set aside by that."));
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {

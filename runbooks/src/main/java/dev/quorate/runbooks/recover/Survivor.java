@@ -107,6 +107,10 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<LogEnd> end, 
         return less.index() < committed() || more.revision() > less.atMost();
     }
 
+    boolean isOverruledBy(Survivor other) {
+        return end.isPresent() && other.end.filter(end.get()::isOverruledBy).isPresent();
+    }
+
     private long committed() {
         return end.map(LogEnd::commit).orElseGet(() -> extent.orElseThrow().index());
     }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -42,6 +43,29 @@ class FurthestCopyTest {
                 .host(1, host -> stopped(host, 290, 299))
                 .host(2, host -> stopped(host, 1, 8))
                 .host(3, host -> stopped(host, 1, 8));
+    }
+
+    @Test
+    void a_member_with_less_data_and_a_later_term_is_not_started_beside_the_furthest() {
+        var scene = allStoppedTwoEmpty()
+                .host(2, SceneHost::wiped)
+                .host(3, host -> host.end = Optional.of(new LogEnd(5, 8, 8, 5, false)));
+        assertThat(asking("10.0.1.1", scene).plan().steps().stream().map(Step::title))
+                .contains("Start etcd2.service on 10.0.1.1 as a cluster of one");
+    }
+
+    @Test
+    void a_member_that_the_stopped_majority_is_ahead_of_starts_last_and_after_a_comparison() {
+        var scene =
+                allStoppedTwoEmpty().host(2, host -> stopped(host, 700, 720)).host(3, host -> stopped(host, 700, 720));
+        var plan = asking("10.0.1.1", scene).plan();
+        assertThat(plan.steps().stream().map(Step::title))
+                .startsWith(
+                        "Start etcd2.service on 10.0.1.2",
+                        "Start etcd2.service on 10.0.1.3",
+                        "Verify that 2 voters are healthy",
+                        "Start etcd2.service on 10.0.1.1");
+        assertThat(plan.step(4).before()).isEqualTo(new DataCheck.DownWithoutMore(Scene.id(1), Scene.address(1)));
     }
 
     @Test

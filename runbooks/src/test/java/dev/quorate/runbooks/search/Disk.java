@@ -13,6 +13,11 @@ final class Disk {
     int committed;
     boolean wiped;
     boolean up = true;
+    /// Its host has no power yet.
+    boolean late;
+    /// Its host is on the far side of a broken network. The bot is on the near side.
+    boolean cutOff;
+    boolean removed;
     /// Where an old copy of it lies.
     private List<Entry> saved = List.of();
 
@@ -48,6 +53,21 @@ final class Disk {
         log = new ArrayList<>(saved);
         committed = saved.size();
         wiped = false;
+    }
+
+    boolean isReached() {
+        return !late && !cutOff;
+    }
+
+    Disk copy() {
+        var copy = new Disk(number);
+        copy.take(this);
+        return copy;
+    }
+
+    void take(Disk other) {
+        follow(other);
+        wiped = other.wiped;
     }
 
     void wipe() {

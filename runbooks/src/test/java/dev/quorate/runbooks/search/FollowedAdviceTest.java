@@ -2,6 +2,7 @@ package dev.quorate.runbooks.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -13,14 +14,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Crashes, empty and old disks in any order, then somebody who asks, approves and types what the answers propose. No
-/// acknowledged write of the furthest copy may be missing from the cluster afterwards. `-Dsearch.histories=N` lives
-/// more of them.
+/// Crashes, empty and old disks, partitions and late hosts in any order, then somebody who asks, approves, aborts and
+/// types what the answers propose. No acknowledged write of the furthest copy may be missing from the cluster
+/// afterwards. `-Dsearch.histories=N` lives more of them.
 class FollowedAdviceTest {
     private static final Pattern PROPOSED =
             Pattern.compile("`((?:recover cluster from|replace member) 10\\.0\\.1\\.\\d)`");
@@ -28,17 +31,25 @@ class FollowedAdviceTest {
 
     private static final Pattern STARTED = Pattern.compile("`(?:sudo )?systemctl (?:re)?start \\S+`");
 
+    private static final Pattern LOST = Pattern.compile("`(lost [0-9.,]+)`");
+
     private final List<String> told = new ArrayList<>();
+    private final Map<String, Integer> met = new TreeMap<>();
 
     @Test
     void whoever_follows_the_answers_keeps_the_furthest_copy_of_the_data() {
         var histories = Integer.getInteger("search.histories", 1_000);
         var healed = 0;
+        // These two found joint starts that overwrote another history.
+        lives(626);
+        lives(5461);
         for (var seed = 0; seed < histories; seed++) {
             told.clear();
             healed += lives(seed) ? 1 : 0;
         }
         assertThat(healed).as("histories that ended with a quorum").isGreaterThan(histories / 2);
+        assertThat(met).containsKeys("done", "aborted", "lost");
+        System.out.println(histories + " histories, " + healed + " ended with a quorum; runs: " + met);
     }
 
     /// Whether there is a quorum in the end.
@@ -53,20 +64,27 @@ class FollowedAdviceTest {
         }
         Optional<String> next = Optional.empty();
         for (var asks = 0; asks < 8; asks++) {
-            next = ask(seed, members, next.orElseGet(() -> guess(members, random)));
+            if (random.nextInt(4) == 0) {
+                members.reunite();
+                told.add("all hosts are back: " + line(members));
+            }
+            next = ask(seed, members, random, next.orElseGet(() -> guess(members, random)));
         }
         return members.leader.isPresent();
     }
 
     private void befall(Members members, Random random) {
         var disk = members.disks.get(random.nextInt(members.disks.size()));
-        switch (random.nextInt(9)) {
+        switch (random.nextInt(12)) {
             case 0, 1, 2 -> members.write(1 + random.nextInt(20));
             case 3 -> disk.save();
             case 4 -> members.disks.forEach(one -> one.up = false);
             case 5 -> members.stop(disk);
             case 6 -> lose(members, disk, disk::wipe);
             case 7 -> lose(members, disk, disk::putBack);
+            case 8 -> members.disks.forEach(one -> one.cutOff = random.nextBoolean());
+            case 9 -> disk.late = true;
+            case 10 -> members.reunite();
             default -> members.start(disk);
         }
         members.settle();
@@ -101,7 +119,7 @@ class FollowedAdviceTest {
     }
 
     /// Asks, approves what is planned, and answers what the refusal proposes to ask next.
-    private Optional<String> ask(int seed, Members members, String line) {
+    private Optional<String> ask(int seed, Members members, Random random, String line) {
         Runbook runbook = line.startsWith("recover") ? new RecoverCluster() : new ReplaceMember();
         Planned planned = new Asking(runbook, line, members.scene()).planned();
         told.add(line);
@@ -115,6 +133,10 @@ class FollowedAdviceTest {
                 if (STARTED.matcher(refusal.instead()).find()) {
                     starts(seed, members, members.disks.get(number(line) - 1));
                 }
+                var lost = LOST.matcher(refusal.instead());
+                if (lost.find()) {
+                    yield Optional.of("recover cluster from 10.0.1." + number(line) + " " + lost.group(1));
+                }
                 var proposed = PROPOSED.matcher(refusal.instead());
                 yield proposed.find() ? Optional.of(proposed.group(1)) : Optional.empty();
             }
@@ -125,23 +147,57 @@ class FollowedAdviceTest {
                     starts(seed, members, members.disks.get(number(line) - 1));
                     yield Optional.of(line);
                 }
-                var had = runbook instanceof ReplaceMember
-                        ? members.kept(members.disks)
-                        : members.kept(List.of(mustStay(members, plan, line)));
-                members.run(plan);
-                told.add(line(members));
-                members.leader.ifPresent(leader -> assertThat(members.kept(List.of(leader)))
-                        .as("seed " + seed + "\n" + String.join("\n", told))
-                        .containsAll(had));
+                approves(seed, members, random, plan, line);
                 yield Optional.empty();
             }
         };
     }
 
+    /// Runs the plan to its end, or aborts it after any step.
+    private void approves(int seed, Members members, Random random, Plan plan, String line) {
+        var had = line.startsWith("replace")
+                ? members.kept(List.of(members.leader.orElseThrow(), members.disks.get(number(line) - 1)))
+                : members.kept(List.of(mustStay(members, plan, line)));
+        if (plan.steps().stream().anyMatch(step -> step.action() instanceof Action.StartAlone)) {
+            members.disks.stream().filter(disk -> !disk.isReached()).forEach(disk -> warnsOf(disk, plan));
+        }
+        var startedLast = members.kept(members.disks.stream()
+                .filter(disk -> plan.remarks().stream()
+                        .anyMatch(remark -> remark.startsWith("10.0.1." + disk.number + " starts last")))
+                .toList());
+        var hasTwins = members.hasTwinHistories();
+        var run = new SimulatedRun(members, plan);
+        var steps = plan.steps().size();
+        var last = random.nextInt(3) == 0 ? random.nextInt(steps) : steps;
+        var isDone = run.upTo(last) && last == steps;
+        if (!isDone) {
+            run.abort();
+        }
+        met.merge(isDone ? "done" : "aborted", 1, Integer::sum);
+        told.add((isDone ? "done: " : "aborted after step " + last + ": ") + line(members));
+        if (hasTwins) {
+            met.merge("not judged, twin histories", 1, Integer::sum);
+            return;
+        }
+        var story = "seed " + seed + "\n" + String.join("\n", told);
+        var holders = members.leader.filter(_ -> isDone).map(List::of).orElse(members.disks);
+        assertThat(members.kept(holders)).as(story).containsAll(had);
+
+        assertThat(members.kept(members.disks)).as(story).containsAll(startedLast);
+    }
+
+    /// Nobody can compare what is out of reach, so the card must say what `lost` does to it.
+    private void warnsOf(Disk lost, Plan plan) {
+        met.merge("lost", 1, Integer::sum);
+        assertThat(plan.remarks())
+                .anyMatch(remark ->
+                        remark.contains("10.0.1." + lost.number) && remark.contains("behind a broken network"));
+    }
+
     /// Does at once what an answer or a card says of a start, instead of waiting for an approval.
     private void starts(int seed, Members members, Disk disk) {
         var had = members.kept(members.disks);
-        members.start(disk);
+        members.atWorst(() -> members.start(disk));
         told.add("started " + disk.number + ": " + line(members));
         assertThat(members.kept(members.disks))
                 .as("seed " + seed + "\n" + String.join("\n", told))
@@ -154,12 +210,13 @@ class FollowedAdviceTest {
         return plan.remarks().stream().anyMatch(remark -> remark.contains("is not in the cluster afterwards"))
                 ? members.disks.get(number(line) - 1)
                 : members.disks.stream()
+                        .filter(Disk::isReached)
                         .max(Comparator.comparingInt(disk -> disk.committed))
                         .orElseThrow();
     }
 
     private static int number(String line) {
-        return Integer.parseInt(line.substring(line.lastIndexOf('.') + 1));
+        return Integer.parseInt(line.replaceFirst(".*?10\\.0\\.1\\.(\\d).*", "$1"));
     }
 
     private static String line(Members members) {
@@ -167,7 +224,7 @@ class FollowedAdviceTest {
                 " ",
                 members.disks.stream()
                         .map(disk -> disk.number + (disk.up ? "+" : "-") + disk.log.size() + "/" + disk.committed
-                                + (disk.wiped ? "w" : ""))
+                                + (disk.wiped ? "w" : "") + (disk.isReached() ? "" : "?") + (disk.removed ? "x" : ""))
                         .toList());
     }
 }

@@ -1,19 +1,15 @@
 package dev.quorate.runbooks.search;
 
-import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Plan;
-import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.stage.Drawing;
 import dev.quorate.runbooks.stage.Flavor;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -34,6 +30,7 @@ final class Members {
     Optional<Disk> leader = Optional.empty();
     private int term = 2;
     private int written;
+    private boolean overwrites;
 
     Members(int size, Random random) {
         this.random = random;
@@ -42,16 +39,20 @@ final class Members {
     }
 
     int majority() {
-        return disks.size() / 2 + 1;
+        return (int) disks.stream().filter(disk -> !disk.removed).count() / 2 + 1;
     }
 
+    /// Those that run on the side of the network on which more of them do.
     List<Disk> running() {
-        return disks.stream().filter(disk -> disk.up).toList();
+        var near = disks.stream().filter(disk -> disk.up && !disk.cutOff).toList();
+        var far = disks.stream().filter(disk -> disk.up && disk.cutOff).toList();
+        return far.size() > near.size() ? far : near;
     }
 
     /// Any of those that a majority would vote for may win; who cannot follow it ends.
     void settle() {
-        leader = leader.filter(disk -> disk.up).filter(_ -> running().size() >= majority());
+        disks.forEach(disk -> disk.up &= !disk.removed && !disk.late);
+        leader = leader.filter(running()::contains).filter(_ -> running().size() >= majority());
         if (leader.isEmpty() && running().size() >= majority()) {
             var able = running().stream()
                     .filter(one -> running().stream().filter(one::isUpToDate).count() >= majority())
@@ -62,7 +63,7 @@ final class Members {
         leader.ifPresent(leads -> {
             leads.wiped = false;
             running().forEach(disk -> {
-                if (disk.canFollow(leads)) {
+                if (overwrites || disk.canFollow(leads)) {
                     disk.follow(leads);
                 } else {
                     disk.up = false;
@@ -120,7 +121,17 @@ final class Members {
     }
 
     private void draw(Disk disk, Scene scene) {
-        if (disk.up && leader.isPresent()) {
+        if (disk.removed) {
+            scene.gone(disk.number);
+        }
+        if (!disk.isReached()) {
+            scene.silent(disk.number)
+                    .host(
+                            disk.number,
+                            host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route to host", "Look at it."));
+            return;
+        }
+        if (disk.up && leader.filter(Disk::isReached).isPresent()) {
             return;
         }
         if (disk.up) {
@@ -166,7 +177,7 @@ final class Members {
     }
 
     private Shared shared(Disk disk) {
-        return leader.isEmpty() || disk.committed == 0
+        return leader.filter(Disk::isReached).isEmpty() || disk.committed == 0
                 ? Shared.UNKNOWN
                 : leader.get().log.size() >= disk.committed
                                 && leader.get().log.get(disk.committed - 1).equals(disk.log.get(disk.committed - 1))
@@ -174,45 +185,37 @@ final class Members {
                         : Shared.NO;
     }
 
-    /// Does to the disks what the plan would do to real ones.
-    void run(Plan plan) {
-        var aside = new ArrayList<Disk>();
-        plan.steps().stream().map(Step::action).forEach(action -> {
-            switch (action) {
-                case Action.Fence(var host, _) -> stop(at(host.value()));
-                case Action.SetAside(var host, _, _) -> {
-                    at(host.value()).wipe();
-                    aside.add(at(host.value()));
-                }
-                case Action.StartAlone(var host, _, _) -> {
-                    var lone = at(host.value());
-                    lone.up = true;
-                    lone.committed = lone.log.size();
-                    leader = Optional.of(lone);
-                    term++;
-                }
-                case Action.UnmaskAndStart(var host, _) -> at(host.value()).up = true;
-                case Action.Start(var host, _, _) -> {
-                    var joined = at(host.value());
-                    if (aside.contains(joined) && leader.isPresent()) {
-                        joined.up = true;
-                        joined.follow(leader.get());
-                    } else {
-                        start(joined);
-                    }
-                }
-                default -> {
-                    if (action.change() instanceof Change.RemoveMember(var id)) {
-                        disks.stream()
-                                .filter(disk -> Scene.id(disk.number).equals(id))
-                                .forEach(disk -> disk.up = false);
-                    }
-                }
-            }
-        });
+    /// Does what Quorate planned or advised, with etcd at its worst: a leader overwrites a member that has more than it
+    /// has
+    /// (etcd-io/etcd#12227).
+    void atWorst(Runnable advised) {
+        overwrites = true;
+        advised.run();
+        overwrites = false;
     }
 
-    private Disk at(String host) {
-        return disks.get(Integer.parseInt(host.substring(host.lastIndexOf('.') + 1)) - 1);
+    /// Whether two different histories have the same revision and index. Without a quorum no look tells them apart.
+    boolean hasTwinHistories() {
+        return leader.isEmpty()
+                && disks.stream()
+                        .anyMatch(one -> disks.stream()
+                                .anyMatch(other -> one.log.size() == other.log.size() && !one.log.equals(other.log)));
+    }
+
+    /// `--force-new-cluster`.
+    void startAlone(Disk lone) {
+        disks.forEach(disk -> disk.removed = disk != lone);
+        lone.committed = lone.log.size();
+        start(lone);
+    }
+
+    /// The network is whole again and late hosts boot, which starts their etcd.
+    void reunite() {
+        for (var disk : disks) {
+            disk.up |= disk.late;
+            disk.late = false;
+            disk.cutOff = false;
+        }
+        settle();
     }
 }

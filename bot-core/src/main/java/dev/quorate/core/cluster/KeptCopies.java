@@ -1,0 +1,46 @@
+package dev.quorate.core.cluster;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+/// The copies of a cluster's data that no member uses: snapshots, data that was set aside, and what the bot saw last.
+
+public record KeptCopies(ClusterState seen) {
+    private static final int MOST_SNAPSHOTS = 2;
+
+    /// The snapshots that go beyond this revision, the furthest first.
+    public List<Snapshot> snapshotsBeyond(long revision) {
+        return seen.snapshots().stream()
+                .filter(snapshot -> snapshot.revision() > revision)
+                .sorted(Comparator.comparingLong(Snapshot::revision).reversed())
+                .limit(MOST_SNAPSHOTS)
+                .toList();
+    }
+
+    /// Each directory with its host. A look does not read them; the run that set one aside has on record how far it
+    /// goes.
+    public List<String> setAside() {
+        return seen.hosts().stream()
+                .flatMap(host -> host.seen().flatMap(HostView.Facts::data).stream()
+                        .flatMap(data -> data.entries().stream()
+                                .filter(name -> name.startsWith("member.") && !name.endsWith(".sha256"))
+                                .map(name -> data.path() + "/" + name + " on " + host.address())))
+                .toList();
+    }
+
+    /// Remarks for a plan after which the cluster goes on from data that has this revision at most.
+    public List<String> warnings(long revision) {
+        var start = "WARNING: this goes on from revision " + revision + " at most, and ";
+        var warnings = new ArrayList<String>();
+        snapshotsBeyond(revision)
+                .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.time(snapshot.at(), seen)
+                        + " has revision " + snapshot.revision() + ": `restore cluster from " + snapshot.fileName()
+                        + "` may lose less"));
+        seen.before()
+                .filter(then -> then.revision() > revision)
+                .ifPresent(then ->
+                        warnings.add(start + "I saw revision " + then.revision() + " at " + Copies.time(then.at(), seen)
+                                + (setAside().isEmpty() ? "" : "; first look at " + String.join(", ", setAside()))));
+        return warnings;
+    }
+}

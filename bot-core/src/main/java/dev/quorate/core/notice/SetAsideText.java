@@ -1,0 +1,62 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataExtent;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEvent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/// Says where a run has set data aside, and how far that data goes.
+public final class SetAsideText {
+    private static final String EXTENT = "it goes up to ";
+
+    private SetAsideText() {}
+
+    /// The note for the record, from a look at the stopped member right before its data is renamed.
+    public static Optional<String> note(ClusterState seen, Address host) {
+        return seen.facts(host)
+                .flatMap(HostView.Facts::data)
+                .flatMap(DataExtent::of)
+                .map(extent -> EXTENT + extent.words());
+    }
+
+    /// Sentences for the last message, each after a space. Leaves out hosts that had no log, and data that was put
+    /// back.
+    public static String of(Plan plan, List<Entry> entries) {
+        var extents = new HashMap<Integer, String>();
+        var proven = new TreeSet<Integer>();
+        for (var entry : entries) {
+            if (entry.event() instanceof RunEvent.Acted(var mark, var notes)) {
+                notes.stream().filter(note -> note.startsWith(EXTENT)).forEach(note -> extents.put(mark.step(), note));
+            } else if (entry.event() instanceof RunEvent.Verified verified) {
+                var number = verified.mark().step();
+                if (!verified.mark().isBack() && !verified.already()) {
+                    proven.add(number);
+                } else if (verified.mark().isBack() && plan.step(number).undo() instanceof Undo.By) {
+                    proven.remove(number);
+                }
+            }
+        }
+        var text = new StringBuilder();
+        for (var number : proven) {
+            if (plan.step(number).action() instanceof Action.SetAside(var host, var directory, var suffix)
+                    && (extents.containsKey(number) || plan.fingerprint().hasLogOn(host))) {
+                text.append(" The old data of %s stays in %s/member.%s; %s."
+                        .formatted(
+                                host,
+                                directory,
+                                suffix,
+                                extents.getOrDefault(number, "I could not tell how far it goes")));
+            }
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.runbooks.stage.Asking;
+import dev.quorate.runbooks.stage.Drawing;
+import dev.quorate.runbooks.stage.Flavor;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Snapshots, earlier looks and data that is set aside are copies too.
+class KeptCopiesTest {
+    private static Snapshot snapshot(long revision) {
+        return new Snapshot(Scene.AT.minusSeconds(600), "/snapshots/before.db", 20_512, "ab".repeat(32), revision);
+    }
+
+    private static Scene survivorAt(long revision) {
+        return Drawing.OLD
+                .of(3)
+                .silent(1)
+                .silent(2)
+                .silent(3)
+                .host(1, Flavor::idle)
+                .host(2, Flavor::idle)
+                .host(3, Flavor::idle)
+                .host(1, host -> host.holds(revision, revision + 9, Shared.UNKNOWN))
+                .host(2, SceneHost::wiped)
+                .host(3, SceneHost::wiped);
+    }
+
+    private static List<String> recovery(Scene scene) {
+        return new Asking(new RecoverCluster(), "recover cluster from 10.0.1.1", scene)
+                .plan()
+                .remarks();
+    }
+
+    @Test
+    void a_host_out_of_reach_is_not_said_to_hold_no_data() {
+        var scene =
+                survivorAt(100).host(1, host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Look."));
+        assertThat(new Asking(new RecoverCluster(), "recover cluster from 10.0.1.1 lost 10.0.1.1", scene)
+                        .refusal()
+                        .text())
+                .contains("neither read nor start what it holds")
+                .doesNotContain("restore");
+    }
+
+    @Test
+    void a_recovery_names_a_snapshot_that_has_more_than_the_survivor() {
+        assertThat(recovery(survivorAt(100).snapshot(snapshot(900))))
+                .contains("WARNING: this goes on from revision 100 at most, and the snapshot of 02:01 UTC has revision"
+                        + " 900: `restore cluster from before.db` may lose less");
+        assertThat(recovery(survivorAt(900).snapshot(snapshot(900)))).noneMatch(remark -> remark.contains("before.db"));
+    }
+
+    @Test
+    void a_recovery_names_the_revision_that_the_bot_saw_before() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.answer("alice", "health");
+            bot.cluster.comeBackAt(1, List.of(1, 2, 3));
+            bot.cluster.wipe(2);
+            bot.cluster.wipe(3);
+            bot.cluster.kill(1);
+            assertThat(bot.answer("alice", "recover cluster from 10.0.1.1"))
+                    .containsPattern("goes on from revision \\d+ at most, and I saw revision \\d+ at 02:11 UTC");
+        }
+    }
+
+    @Test
+    void a_healthy_cluster_that_came_back_empty_is_shown_the_way_to_its_snapshot() {
+        var empty = Drawing.OLD.of(3).revision(1).snapshot(snapshot(900));
+        assertThat(new Asking(new RestoreCluster(), "restore cluster from latest", empty)
+                        .refusal()
+                        .text())
+                .contains(
+                        "serves revision 1; the snapshot of 02:01 UTC has revision 900",
+                        "`restore cluster from before.db`")
+                .doesNotContain("replace member");
+    }
+
+    @Test
+    void the_last_message_says_where_old_data_lies_and_how_far_it_goes() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.kill(2);
+            bot.runs("replace member 10.0.1.2");
+            assertThat(bot.outcome().text())
+                    .containsPattern(
+                            "The old data of 10.0.1.2 stays in /var/lib/etcd2/member.quorate-\\w+; it goes up to"
+                                    + " revision \\d+");
+        }
+    }
+
+    @Test
+    void the_last_message_names_no_old_data_on_a_wiped_disk() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.runs("replace member 10.0.1.2");
+            assertThat(bot.outcome().text()).contains("3 healthy").doesNotContain("old data");
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.quorate.runbooks.search;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.core.plan.Verdict;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Does to simulated members what a plan does to real ones, forward and on the way back.
+final class SimulatedRun {
+    private final Members members;
+    private final Plan plan;
+    /// Data that was copied or set aside, by host and suffix.
+    private final Map<String, Disk> aside = new HashMap<>();
+    private int done;
+
+    SimulatedRun(Members members, Plan plan) {
+        this.members = members;
+        this.plan = plan;
+    }
+
+    /// Returns false where a comparison of data stops the run before that step.
+    boolean upTo(int last) {
+        for (; done < last; done++) {
+            var step = plan.steps().get(done);
+            if (objects(step.before()) || objects(step.after())) {
+                return false;
+            }
+            members.atWorst(() -> apply(step.action()));
+        }
+        return true;
+    }
+
+    void abort() {
+        for (; done > 0 && !plan.step(done).pointOfNoReturn() && !plan.isLastComparison(done); done--) {
+            if (plan.step(done).undo() instanceof Undo.By undo) {
+                members.atWorst(() -> undo.actionsIn(members.scene().state()).forEach(this::apply));
+            }
+        }
+    }
+
+    private boolean objects(Check check) {
+        return (check instanceof DataCheck.DownWithoutMore
+                        || check instanceof DataCheck.HoldsMost
+                        || check instanceof DataCheck.NotOverruled)
+                && check.on(members.scene().state()) instanceof Verdict.Not;
+    }
+
+    private void apply(Action action) {
+        switch (action) {
+            case Action.Fence(var host, _) -> members.stop(at(host));
+            case Action.CopyData(var host, _, var suffix) -> aside.put(host + suffix, at(host).copy());
+            case Action.SetAside(var host, _, var suffix) -> {
+                aside.put(host + suffix, at(host).copy());
+                at(host).wipe();
+            }
+            case Action.PutBack(var host, _, var suffix) -> putBack(at(host), aside.get(host + suffix));
+            case Action.StartAlone(var host, _, _) -> members.startAlone(at(host));
+            case Action.UnmaskAndStart(var host, _) -> members.start(at(host));
+            case Action.Start(var host, _, _) -> {
+                at(host).removed = false;
+                members.start(at(host));
+            }
+            case Action.RemoveAdded(var url) -> remove(at(url.address()));
+            case Action.RemoveMember(var id) ->
+                members.disks.stream()
+                        .filter(disk -> Scene.id(disk.number).equals(id))
+                        .forEach(this::remove);
+            case Action.OnHost _, Action.OnCluster _, Action.Look _ -> {}
+        }
+    }
+
+    /// The copy from before a lone start has the old list of members.
+    private void putBack(Disk disk, Disk copy) {
+        disk.take(copy);
+        plan.start().seats().forEach(seat -> at(seat.peerUrl().address()).removed = false);
+    }
+
+    private void remove(Disk disk) {
+        disk.removed = true;
+        members.settle();
+    }
+
+    private Disk at(Address host) {
+        return members.disks.stream()
+                .filter(disk -> Scene.address(disk.number).equals(host))
+                .findFirst()
+                .orElseThrow();
+    }
+}
