@@ -37,6 +37,10 @@ final class Dialer implements AutoCloseable {
     /// A bare channel, for the calls that jetcd's client gets wrong. Nothing is connected before the first
     /// call.
     ManagedChannel channel(Url endpoint, Duration connectWithin) {
+        return builder(endpoint, connectWithin).build();
+    }
+
+    NettyChannelBuilder builder(Url endpoint, Duration connectWithin) {
         var builder = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
                 .eventLoopGroup(loops)
                 .channelType(NioSocketChannel.class)
@@ -51,7 +55,7 @@ final class Dialer implements AutoCloseable {
         } else {
             builder.usePlaintext();
         }
-        return builder.build();
+        return builder;
     }
 
     /// jetcd's client, for the calls that it gets right.
@@ -74,10 +78,13 @@ final class Dialer implements AutoCloseable {
         return builder.build();
     }
 
-    /// Does not wait for the last connections to close; gRPC complains loudly when its loop is gone before
-    /// them.
     @Override
     public void close() {
+        end(loops);
+    }
+
+    /// Does not wait for the last connections to close; gRPC complains loudly when its loop is gone before them.
+    static void end(EventLoopGroup loops) {
         var _ = loops.shutdownGracefully(QUIET_MILLIS, LONGEST_MILLIS, TimeUnit.MILLISECONDS);
     }
 

@@ -36,7 +36,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         hashing = new Hashing(dialer, logins);
         history = new History(dialer, logins);
         storedList = new StoredList(dialer, logins);
-        calls = new Calls(dialer, logins, new Saves(shelf, clock));
+        calls = new Calls(dialer, logins, new Saves(shelf, dialer, clock));
     }
 
     @Override

@@ -26,9 +26,11 @@ final class Saves {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
 
     private final SnapshotShelf shelf;
+    private final Dialer dialer;
     private final Clock clock;
 
-    Saves(SnapshotShelf shelf, Clock clock) {
+    Saves(SnapshotShelf shelf, Dialer dialer, Clock clock) {
+        this.dialer = dialer;
         this.shelf = shelf;
         this.clock = clock;
     }
@@ -62,11 +64,11 @@ final class Saves {
     private Outcome streamed(
             SnapshotPart part, String fileName, Session session, Url via, Duration still, EtcdPort.Transfer transfer)
             throws IOException, InterruptedException {
-        try {
+        try (var stream = new SnapshotStream(dialer.builder(via, still))) {
             var at = clock.now();
             var before = session.await(session.client().getKVClient().get(probe(), ownView()))
                     .getHeader();
-            var end = arrived(session.client().getMaintenanceClient().snapshot(part), part, still, transfer);
+            var end = arrived(stream.into(part, session.login()), part, still, transfer);
             if (end == End.BROKEN_OFF) {
                 return new NotNow("The snapshot was broken off as asked. None was kept.");
             }
@@ -93,7 +95,7 @@ final class Saves {
         BROKEN_OFF
     }
 
-    /// The call ends with its session, and its last piece finds the part closed.
+    /// The call ends with its stream, and its last piece finds the part closed.
     private End arrived(CompletableFuture<?> whole, SnapshotPart part, Duration still, EtcdPort.Transfer transfer)
             throws ExecutionException, InterruptedException {
         var seen = 0L;

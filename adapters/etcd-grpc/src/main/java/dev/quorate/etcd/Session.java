@@ -2,7 +2,6 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
 import io.etcd.jetcd.Client;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -23,8 +22,10 @@ final class Session implements AutoCloseable {
 
     private final Client client;
     private final Deadline deadline;
+    private final ClientInterceptor login;
 
-    private Session(Client client, Deadline deadline) {
+    private Session(Client client, Deadline deadline, ClientInterceptor login) {
+        this.login = login;
         this.client = client;
         this.deadline = deadline;
     }
@@ -33,7 +34,12 @@ final class Session implements AutoCloseable {
     static Session open(Dialer dialer, Logins logins, Url endpoint, Duration within) {
         var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
         var token = logins.isNeeded() ? token(dialer, logins, endpoint, deadline, within) : Optional.<String>empty();
-        return new Session(dialer.client(endpoint, within, List.of(Logins.bearing(token), until(deadline))), deadline);
+        var login = Logins.bearing(token);
+        return new Session(dialer.client(endpoint, within, List.of(login, until(deadline))), deadline, login);
+    }
+
+    ClientInterceptor login() {
+        return login;
     }
 
     Client client() {
@@ -61,19 +67,13 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /// A snapshot may take as long as it arrives. Whoever saves it watches that.
     private static ClientInterceptor until(Deadline deadline) {
         return new ClientInterceptor() {
             @Override
             public <Q, A> ClientCall<Q, A> interceptCall(
                     MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                return next.newCall(method, isSnapshot(method) ? options : options.withDeadline(deadline));
+                return next.newCall(method, options.withDeadline(deadline));
             }
         };
-    }
-
-    private static boolean isSnapshot(MethodDescriptor<?, ?> method) {
-        return method.getFullMethodName()
-                .equals(MaintenanceGrpc.getSnapshotMethod().getFullMethodName());
     }
 }

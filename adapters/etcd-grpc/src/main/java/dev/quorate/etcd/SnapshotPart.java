@@ -28,6 +28,7 @@ final class SnapshotPart extends OutputStream {
     private final Checksum checksum = new Checksum();
     private volatile long written;
     private long lookAt;
+    private @Nullable Thread syncing;
     private volatile @Nullable IOException failure;
 
     private SnapshotPart(Path part, Path whole, FileChannel file, Space space) {
@@ -89,10 +90,32 @@ final class SnapshotPart extends OutputStream {
             if (!space.isLeft()) {
                 throw new IOException("the record needs what is left of the disk");
             }
+            syncMeanwhile();
         }
     }
 
-    /// jetcd says of a sink that failed only that it failed.
+    /// Brings what has arrived to the disk while more arrives. Gigabytes at once in the end would take seconds, and
+    /// would hold up an etcd on the same disk.
+    private synchronized void syncMeanwhile() {
+        if (written > 0 && (syncing == null || !syncing.isAlive())) {
+            syncing = Thread.ofPlatform().daemon().name("snapshot-sync").start(() -> {
+                try {
+                    file.force(false);
+                } catch (IOException e) {
+                    failure = e;
+                }
+            });
+        }
+    }
+
+    /// Linux reports a failed write to one sync only, so no sync may be under way unheard.
+    private synchronized void awaitSync() throws InterruptedException {
+        if (syncing != null) {
+            syncing.join();
+        }
+    }
+
+    /// Writes and syncs fail on other threads.
     void rethrowFailure() throws IOException {
         var last = failure;
         if (last != null) {
@@ -102,7 +125,8 @@ final class SnapshotPart extends OutputStream {
 
     /// Makes it a snapshot, if its checksum fits. Its note is on the disk before its name is, and the name
     /// is last.
-    Optional<Snapshot> keep(SnapshotShelf.Origin origin) throws IOException {
+    Optional<Snapshot> keep(SnapshotShelf.Origin origin) throws IOException, InterruptedException {
+        awaitSync();
         rethrowFailure();
         var sum = checksum.whole();
         if (sum.isEmpty()) {

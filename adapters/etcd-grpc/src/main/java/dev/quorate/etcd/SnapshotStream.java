@@ -1,0 +1,68 @@
+package dev.quorate.etcd;
+
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.SnapshotRequest;
+import io.etcd.jetcd.api.SnapshotResponse;
+import io.grpc.ClientInterceptor;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.StreamObserver;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
+
+/// Receives one snapshot on a thread of its own, which also writes it. etcd sends pieces of 32 KiB; handing each to
+/// another thread, as jetcd does, costs more than hashing it. A slow disk slows the sender down and fills no memory.
+final class SnapshotStream implements AutoCloseable {
+    private static final int WINDOW_BYTES = 8 << 20;
+
+    private final EventLoopGroup loop;
+    private final ManagedChannel channel;
+
+    SnapshotStream(NettyChannelBuilder builder) {
+        loop = new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory("etcd-snapshot", true), NioIoHandler.newFactory());
+        channel = builder.eventLoopGroup(loop)
+                .directExecutor()
+                .flowControlWindow(WINDOW_BYTES)
+                .build();
+    }
+
+    /// Has no deadline: a snapshot may take as long as it keeps arriving, and the caller watches that.
+    CompletableFuture<Boolean> into(OutputStream sink, ClientInterceptor login) {
+        var whole = new CompletableFuture<Boolean>();
+        MaintenanceGrpc.newStub(channel)
+                .withInterceptors(login)
+                .snapshot(SnapshotRequest.getDefaultInstance(), new StreamObserver<>() {
+                    @Override
+                    public void onNext(SnapshotResponse piece) {
+                        try {
+                            piece.getBlob().writeTo(sink);
+                        } catch (IOException e) {
+                            whole.completeExceptionally(e);
+                        }
+                    }
+
+                    @Override
+                    public void onError(Throwable thrown) {
+                        whole.completeExceptionally(thrown);
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        whole.complete(true);
+                    }
+                });
+        return whole;
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+        Dialer.end(loop);
+    }
+}
