@@ -18,6 +18,11 @@ begin_trials() { # ARGUMENTS of the script
       *) stop 2 "usage: deploy/$(basename "$0") [ROUNDS=5] [--markdown]" ;;
     esac
   done
+  prepare_trials 3
+  start_bot
+}
+
+prepare_trials() { # CHOICES of the lab
   can_lab || stop 2 "the lab needs root on Debian or Ubuntu."
   command -v jq >/dev/null || install_missing jq || stop 2 "jq is needed: install it and call me again."
   need_tools
@@ -25,8 +30,7 @@ begin_trials() { # ARGUMENTS of the script
   work=$(mktemp -d /tmp/quorate-speed.XXXXXX)
   trap end_trials EXIT
   deploy_lab down >/dev/null
-  deploy_lab up 3 >/dev/null
-  start_bot
+  deploy_lab up "$@" >/dev/null
 }
 
 end_trials() {
@@ -77,7 +81,7 @@ asked() { # ASK: the plan that alice gets
 
 # From `running` to the closing summary, by the bot's own clock.
 approved_run() { # PERSON COMMAND
-  chat --as "$1" --json -c "$2" --timeout 120 >"$work/run.json" || stop 1 "the run failed: $(tail -n 3 "$work/run.json")"
+  chat --as "$1" --json -c "$2" --timeout 3600 >"$work/run.json" || stop 1 "the run failed: $(tail -n 3 "$work/run.json")"
   jq -rs '[.[] | select(.kind == "run") | .at] | .[0], .[-1]' "$work/run.json" | {
     read -r from
     read -r to

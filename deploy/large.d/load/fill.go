@@ -1,0 +1,54 @@
+package main
+
+import (
+	"crypto/rand"
+	"encoding/binary"
+	"fmt"
+
+	"go.etcd.io/bbolt"
+	"go.etcd.io/etcd/api/v3/mvccpb"
+)
+
+// As much as a large object of Kubernetes.
+const valueBytes = 16_000
+
+// Writes into the file directly: through raft, each member would keep gigabytes of entries in its memory.
+func fill(path string, bytes int64) error {
+	db, err := bbolt.Open(path, 0o600, &bbolt.Options{NoSync: true})
+	if err != nil {
+		return err
+	}
+	value := make([]byte, valueBytes)
+	rand.Read(value)
+	for revision, full := int64(1), false; !full; {
+		err := db.Update(func(tx *bbolt.Tx) error {
+			keys := tx.Bucket([]byte("key"))
+			full = tx.Size() >= bytes
+			for count := 0; count < 500 && !full; count++ {
+				revision++
+				if err := put(keys, revision, value); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return db.Close()
+}
+
+// etcd stores a change under its revision, an underscore, and its place within that revision.
+func put(keys *bbolt.Bucket, revision int64, value []byte) error {
+	change := mvccpb.KeyValue{
+		Key: fmt.Appendf(nil, "fill/%08d", revision), Value: value,
+		CreateRevision: revision, ModRevision: revision, Version: 1,
+	}
+	stored, err := change.Marshal()
+	if err != nil {
+		return err
+	}
+	key := append(binary.BigEndian.AppendUint64(nil, uint64(revision)), '_')
+	return keys.Put(binary.BigEndian.AppendUint64(key, 0), stored)
+}
