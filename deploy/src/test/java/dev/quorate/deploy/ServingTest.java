@@ -85,7 +85,7 @@ final class ServingTest {
             assertThat(bot.toHandle().destroy()).isTrue();
             assertThat(bot.waitFor(20, TimeUnit.SECONDS)).isTrue();
             assertThat(bot.exitValue()).isZero();
-            assertThat(linesUntil(reader, "Serving - stopped").getLast()).endsWith("Turns - stopped");
+            assertThat(linesUntil(reader, "Serving - stopped").getLast()).endsWith("LeadershipLoop - stopped");
         }
         assertThat(temporary.resolve("chat.sock")).doesNotExist();
     }

@@ -31,7 +31,7 @@ final class Contender implements AutoCloseable {
             var own = Files.createDirectory(folder.resolve(name));
             var password = Files.writeString(own.resolve("password"), PostgresServer.PASSWORD);
             Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
-            BotProcess.configure(
+            LabBot.configure(
                     own,
                     Map.of(
                             "store: sqlite:quorate.db",
@@ -44,7 +44,7 @@ final class Contender implements AutoCloseable {
     }
 
     private Program serve() {
-        return BotProcess.quorate("serve", "--config", config());
+        return LabBot.quorate("serve", "--config", config());
     }
 
     /// Whether its last word about leading was that it does.
@@ -96,15 +96,15 @@ final class Contender implements AutoCloseable {
 
     /// One thing said at its console, without waiting for what comes of it.
     Ended says(String person, String command) throws InterruptedException {
-        try (var chat = BotProcess.quorate(
-                "chat", "--config", config(), "--as", person, "-c", command, "--json", "--no-wait")) {
+        try (var chat =
+                LabBot.quorate("chat", "--config", config(), "--as", person, "-c", command, "--json", "--no-wait")) {
             return chat.end(ANSWER);
         }
     }
 
     /// The record as its own configuration leads to it.
     Ended verifies() throws InterruptedException {
-        try (var verify = BotProcess.quorate("record", "verify", "--config", config())) {
+        try (var verify = LabBot.quorate("record", "verify", "--config", config())) {
             return verify.end(ANSWER);
         }
     }

@@ -47,7 +47,7 @@ final class DiscordLabTest {
         try (var discord = opened()) {
             discord.faults().doubled(true);
             var old = Etcd.idOf(2);
-            try (var _ = BotProcess.in(folder, onDiscord(discord))) {
+            try (var _ = LabBot.in(folder, onDiscord(discord))) {
                 isFoundGood();
                 Lab.hurt(2, "wipe");
                 Lab.awaitSurvivors();
@@ -73,7 +73,7 @@ final class DiscordLabTest {
                 var discord = opened()) {
             slack.channel(CHANNEL, ALICE_IN_SLACK, BOB_IN_SLACK);
             var old = Etcd.idOf(2);
-            try (var _ = BotProcess.in(folder, onBoth(slack, discord))) {
+            try (var _ = LabBot.in(folder, onBoth(slack, discord))) {
                 Lab.hurt(2, "wipe");
                 Lab.awaitSurvivors();
                 Await.holds("a socket", SOON, () -> slack.openSockets() > 0);
@@ -103,7 +103,7 @@ final class DiscordLabTest {
                 var discord = opened()) {
             slack.channel(CHANNEL, ALICE_IN_SLACK, BOB_IN_SLACK);
             var old = Etcd.idOf(2);
-            try (var _ = BotProcess.in(folder, onBoth(slack, discord))) {
+            try (var _ = LabBot.in(folder, onBoth(slack, discord))) {
                 Lab.hurt(2, "wipe");
                 Lab.awaitSurvivors();
                 asksOn(discord);
@@ -214,7 +214,7 @@ final class DiscordLabTest {
     }
 
     private void isFoundGood() throws InterruptedException {
-        try (var check = BotProcess.quorate(
+        try (var check = LabBot.quorate(
                 "check", "--config", folder.resolve("quorate.yaml").toString())) {
             assertThat(check.end(SOON).text()).contains("discord: ").doesNotContain("BAD  discord");
         }

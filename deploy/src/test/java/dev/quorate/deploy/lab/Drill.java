@@ -19,13 +19,13 @@ final class Drill implements AutoCloseable {
     private final Kind kind;
     private final int hosts;
     private final Gateway gateway;
-    private final BotProcess bot;
+    private final LabBot bot;
 
     private Drill(Kind kind, int hosts) throws InterruptedException {
         this.kind = kind;
         this.hosts = hosts;
         this.gateway = Gateway.of(kind);
-        this.bot = BotProcess.ofTheLab();
+        this.bot = LabBot.ofTheLab();
     }
 
     /// Boots so many hosts; `choices` as `deploy/lab up` takes them.

@@ -30,7 +30,7 @@ final class FaultsLabTest {
 
     /// A run that bob has approved, up to a moment of it.
     private interface Story {
-        void goesOn(BotProcess bot, RunRecord record) throws InterruptedException;
+        void goesOn(LabBot bot, RunRecord record) throws InterruptedException;
     }
 
     @BeforeEach
@@ -123,7 +123,7 @@ final class FaultsLabTest {
     }
 
     private void at(KillPoint point, Story story) throws InterruptedException {
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.killSecond();
             var digest = bot.asked();
             try (var record = new RunRecord(bot.store());

@@ -52,7 +52,7 @@ final class KillMatrixLabTest {
     void a_bot_that_is_killed_goes_on_when_it_is_back_and_repeats_nothing(KillMoment moment, @TempDir Path folder)
             throws InterruptedException {
         moment.story().begin();
-        try (var bot = BotProcess.in(folder, Map.of());
+        try (var bot = LabBot.in(folder, Map.of());
                 var last = moment.story().approved(bot);
                 var record = new RunRecord(bot.store())) {
             Await.holds(moment + " in " + record, RUN, () -> moment.isNow(record.entries()));
@@ -69,13 +69,13 @@ final class KillMatrixLabTest {
     }
 
     /// The last event that is in the record of the dead.
-    private static Entry killed(BotProcess bot, RunRecord record) throws InterruptedException {
+    private static Entry killed(LabBot bot, RunRecord record) throws InterruptedException {
         bot.kill();
         return record.entries().getLast();
     }
 
     /// How long the new one took.
-    private static Duration saysWhereItStood(RunRecord record, Entry last, Instant back, BotProcess bot)
+    private static Duration saysWhereItStood(RunRecord record, Entry last, Instant back, LabBot bot)
             throws InterruptedException {
         bot.restart();
         Await.holds("Recovered", RECOVERY, () -> record.entries().size() > last.sequence());

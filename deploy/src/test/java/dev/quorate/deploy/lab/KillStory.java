@@ -18,7 +18,7 @@ enum KillStory {
         }
 
         @Override
-        Program approved(BotProcess bot) throws InterruptedException {
+        Program approved(LabBot bot) throws InterruptedException {
             return bot.saying("bob", "approve " + bot.asked());
         }
     },
@@ -31,7 +31,7 @@ enum KillStory {
         }
 
         @Override
-        Program approved(BotProcess bot) throws InterruptedException {
+        Program approved(LabBot bot) throws InterruptedException {
             var plan = bot.asked("recover cluster from 10.0.1.1 because it is a drill");
             var alone = bot.says("bob", "approve " + plan + " on lab", "--no-wait");
             assertThat(alone.code()).as("%s", alone).isZero();
@@ -57,7 +57,7 @@ enum KillStory {
     abstract void befall() throws InterruptedException;
 
     /// The last one who approves waits for the end.
-    abstract Program approved(BotProcess bot) throws InterruptedException;
+    abstract Program approved(LabBot bot) throws InterruptedException;
 
     /// After the plan and the votes comes the permit, and from there the run goes by itself.
     int first() {
@@ -72,7 +72,7 @@ enum KillStory {
     /// Tells it with nothing in the way.
     Course undisturbed(Path folder) throws InterruptedException {
         begin();
-        try (var bot = BotProcess.in(folder, Map.of());
+        try (var bot = LabBot.in(folder, Map.of());
                 var last = approved(bot)) {
             assertThat(last.end(END).code()).isZero();
             try (var record = new RunRecord(bot.store())) {

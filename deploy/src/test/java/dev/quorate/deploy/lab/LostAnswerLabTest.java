@@ -43,7 +43,7 @@ final class LostAnswerLabTest {
     private static boolean isLostAndFound(boolean leader, Path folder) throws InterruptedException {
         Lab.renew();
         var aftermath = new MembershipAudit();
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.killSecond();
             var digest = bot.asked();
             try (var record = new RunRecord(bot.store());

@@ -75,18 +75,18 @@ final class MisuseLabTest {
     }
 
     private void wrong(Map<String, String> edits, String where, String what) throws InterruptedException {
-        var config = BotProcess.configure(folder, edits).toString();
+        var config = LabBot.configure(folder, edits).toString();
         assertThat(misused(what, "serve", "--config", config)).contains(where);
         assertThat(misused(what, "check", "--config", config)).contains(where);
     }
 
     private static String misused(String what, String... words) throws InterruptedException {
-        try (var program = BotProcess.quorate(words)) {
+        try (var program = LabBot.quorate(words)) {
             var ended = program.end(SOON);
             assertThat(ended.code()).as("%s", ended).isEqualTo(2);
             assertThat(ended.out()).as("%s", ended).isEmpty();
             assertThat(ended.err()).as("%s", ended).singleElement().asString().contains(what);
-            assertThat(ended.err()).noneMatch(BotProcess::isOfAStackTrace);
+            assertThat(ended.err()).noneMatch(LabBot::isOfAStackTrace);
             return ended.err().getFirst();
         }
     }

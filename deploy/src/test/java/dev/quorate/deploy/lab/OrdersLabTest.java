@@ -29,7 +29,7 @@ final class OrdersLabTest {
     @Test
     void stop_stands_still_between_two_steps_and_resume_goes_on_to_the_end() throws InterruptedException {
         var aftermath = new MembershipAudit();
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.killSecond();
             stopped(bot);
             var status = bot.says("carol", "status");
@@ -47,7 +47,7 @@ final class OrdersLabTest {
     void abort_takes_back_what_was_done() throws InterruptedException {
         var old = Etcd.idOf(2);
         var before = Lab.footprint();
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.killSecond();
             stopped(bot);
             var aborted = bot.says("carol", "abort");
@@ -65,7 +65,7 @@ final class OrdersLabTest {
     @Test
     void a_bot_that_is_told_to_end_parks_its_run_and_goes_on_when_it_is_back() throws InterruptedException {
         var aftermath = new MembershipAudit();
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.killSecond();
             var plan = bot.asked();
             try (var record = new RunRecord(bot.store());
@@ -83,7 +83,7 @@ final class OrdersLabTest {
     }
 
     /// Approved by bob and stopped by carol while the old member is fenced, the last step with a way back.
-    private static void stopped(BotProcess bot) throws InterruptedException {
+    private static void stopped(LabBot bot) throws InterruptedException {
         var plan = bot.asked();
         try (var record = new RunRecord(bot.store());
                 var carol = new QuickWord(bot.socket(), "carol");

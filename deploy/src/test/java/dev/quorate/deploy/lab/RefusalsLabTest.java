@@ -46,7 +46,7 @@ final class RefusalsLabTest {
 
     @Test
     void words_that_mean_nothing_here() throws InterruptedException {
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             refuses(bot, "replce membr 10.0.1.2", "replace member");
             refuses(bot, "replace member 10.0.1.9 because it is down", "10.0.1.9");
             refuses(bot, "replace member 10.0.1 because it is down", "10.0.1");
@@ -57,7 +57,7 @@ final class RefusalsLabTest {
 
     @Test
     void a_cluster_without_quorum() throws InterruptedException {
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.hurt(2, "stop-etcd");
             Lab.hurt(3, "stop-etcd");
             refuses(bot, ASK, "quorum");
@@ -86,7 +86,7 @@ final class RefusalsLabTest {
         var right = Lab.file(2, "etc/sudoers.d/core");
         var taken = folder.resolve("core");
         Files.copy(right, taken, StandardCopyOption.COPY_ATTRIBUTES);
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.killSecond();
             Files.delete(right);
             refuses(bot, ASK, "sudo");
@@ -97,7 +97,7 @@ final class RefusalsLabTest {
 
     @Test
     void a_host_that_cannot_be_reached() throws InterruptedException {
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.hurt(2, "partition");
             refusesForItsHost(bot);
         }
@@ -105,7 +105,7 @@ final class RefusalsLabTest {
 
     @Test
     void a_host_that_stands_still() throws InterruptedException {
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.hurt(2, "freeze");
             refusesForItsHost(bot);
         }
@@ -113,7 +113,7 @@ final class RefusalsLabTest {
 
     @Test
     void a_host_with_a_full_disk() throws InterruptedException {
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.hurt(2, "disk-full");
             Lab.awaitSurvivors();
             refuses(bot, ASK, "free");
@@ -125,7 +125,7 @@ final class RefusalsLabTest {
     @Test
     void a_host_with_a_pasted_drop_in_that_has_a_quote_too_many() throws InterruptedException {
         var folder = "/run/systemd/system/etcd2.service.d";
-        try (var bot = BotProcess.in(this.folder, Map.of())) {
+        try (var bot = LabBot.in(this.folder, Map.of())) {
             Lab.killSecond();
             Lab.on(
                     2,
@@ -140,26 +140,26 @@ final class RefusalsLabTest {
         }
     }
 
-    private static void refusesForItsHost(BotProcess bot) throws InterruptedException {
+    private static void refusesForItsHost(LabBot bot) throws InterruptedException {
         Lab.awaitSurvivors();
         refuses(bot, ASK, "Its host cannot be worked on");
     }
 
     private void refusesWithKnownHosts(String known, String clue) throws InterruptedException, IOException {
         Files.writeString(folder.resolve("known"), known);
-        try (var bot = BotProcess.in(folder, Map.of(Lab.STATE + "/known_hosts", "known"))) {
+        try (var bot = LabBot.in(folder, Map.of(Lab.STATE + "/known_hosts", "known"))) {
             Lab.killSecond();
             refuses(bot, ASK, clue);
         }
     }
 
     /// Both as a script and as a person at a terminal get it.
-    private static void refuses(BotProcess bot, String command, String clue) throws InterruptedException {
+    private static void refuses(LabBot bot, String command, String clue) throws InterruptedException {
         var ended = bot.says("alice", command);
         assertThat(ended.code()).as("%s", ended).isEqualTo(1);
         assertThat(ended.lines()).as("%s", ended).hasSize(1);
         assertThat(ended.only("refusal").path("text").asText()).contains(clue);
         assertThat(ended.only("refusal").path("instead").asText()).isNotBlank();
-        assertThat(ended.lines()).noneMatch(BotProcess::isOfAStackTrace);
+        assertThat(ended.lines()).noneMatch(LabBot::isOfAStackTrace);
     }
 }

@@ -34,7 +34,7 @@ final class ReplaceMemberLabTest {
 
     @Test
     void a_wiped_member_is_replaced_with_the_yes_of_a_second_person() throws InterruptedException {
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.hurt(2, "wipe");
             Lab.awaitSurvivors();
             var plan = bot.asked();
@@ -55,7 +55,7 @@ final class ReplaceMemberLabTest {
     /// The disk of a member that was only killed is whole: it is set aside, and the approver is told.
     @Test
     void the_data_of_a_killed_member_is_set_aside_and_its_log_is_mentioned() throws InterruptedException {
-        try (var bot = BotProcess.in(folder, Map.of())) {
+        try (var bot = LabBot.in(folder, Map.of())) {
             Lab.killSecond();
             anyOfItsNamesLeadsToTheSamePlan(bot);
             var asked = bot.says("alice", "replace member node2 because it was killed", "--no-wait");
@@ -72,7 +72,7 @@ final class ReplaceMemberLabTest {
         assertThat(Lab.get("story")).endsWith("written before");
     }
 
-    private void anyOfItsNamesLeadsToTheSamePlan(BotProcess bot) throws InterruptedException {
+    private void anyOfItsNamesLeadsToTheSamePlan(LabBot bot) throws InterruptedException {
         var name = Lab.on(2, "cat /etc/machine-id").text();
         var padded = "0".repeat(16 - old.length()) + old;
         for (var word : List.of("10.0.1.2", "node2", name, old, padded)) {
@@ -85,9 +85,9 @@ final class ReplaceMemberLabTest {
         assertThat(bot.says("alice", "status").text()).contains("Nothing is open in this room.");
     }
 
-    private void recordHasEveryStep(BotProcess bot, String plan) throws InterruptedException {
+    private void recordHasEveryStep(LabBot bot, String plan) throws InterruptedException {
         try (var record = new RunRecord(bot.store());
-                var show = BotProcess.quorate("record", "show", plan, "--config", bot.config(), "--json")) {
+                var show = LabBot.quorate("record", "show", plan, "--config", bot.config(), "--json")) {
             var steps = record.progress().steps();
             var told = show.end(SOON);
             assertThat(told.code()).as("%s", told).isZero();

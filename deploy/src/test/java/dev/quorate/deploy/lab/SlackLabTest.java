@@ -66,7 +66,7 @@ final class SlackLabTest {
     }
 
     private void isFoundGood() throws InterruptedException {
-        try (var check = BotProcess.quorate(
+        try (var check = LabBot.quorate(
                 "check", "--config", folder.resolve("quorate.yaml").toString())) {
             assertThat(check.end(SlackRoom.SOON).text())
                     .contains(

@@ -25,7 +25,7 @@ final class SlackRoom implements AutoCloseable {
 
     private final FakeSlack slack;
     private final Path transcript;
-    private final BotProcess bot;
+    private final LabBot bot;
 
     private SlackRoom(FakeSlack slack, Path folder, String transcript) throws IOException, InterruptedException {
         this.slack = slack;
@@ -33,7 +33,7 @@ final class SlackRoom implements AutoCloseable {
         slack.channel(ID, ALICE, BOB, CAROL);
         List.of(ALICE, BOB, CAROL).forEach(slack::person);
         slack.faults().doubled(true);
-        bot = BotProcess.in(folder, configuration(folder, slack));
+        bot = LabBot.in(folder, configuration(folder, slack));
         Await.holds("a socket", SOON, () -> slack.openSockets() > 0);
     }
 

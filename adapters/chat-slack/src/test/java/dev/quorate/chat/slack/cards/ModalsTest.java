@@ -31,9 +31,10 @@ final class ModalsTest {
 
     @Test
     void a_plan_that_the_card_could_not_show_stands_whole_in_the_modal() {
-        var card = Scenes.waiting(Scenes.ofMany(60), Scenes.ONE);
+        var card = Scenes.waiting(Scenes.ofMany(50), Scenes.ONE);
         var view = Modals.approval(card, "C1 1.0");
         RenderedJson.isWithinLimits(view);
+        assertThat(CardMessage.showsAll(card)).isFalse();
         assertThat(FullPlan.fitsModal(card)).isTrue();
         var shown = CardMessageTest.read(new Message("", view.getBlocks()));
         CardText.full(card).lines().forEach(line -> assertThat(shown).contains(line));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// What the sender relies on, while everything fails that can fail between us and Discord: a try either tells how it
 /// ended, or it can be found out by reading back.
-final class CourierFaultsTest {
+final class ClientFaultsTest {
     private static final String ROOM = "1100000000000000001";
     private static final int LETTERS = 400;
     private static final long SEED = 20_261_123;

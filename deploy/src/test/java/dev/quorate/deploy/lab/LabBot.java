@@ -13,7 +13,7 @@ import java.util.Map;
 
 /// The product: `deploy/quorate serve` and its chat, with a configuration, a store and a socket in a folder
 /// of their own, for the cluster of the lab.
-final class BotProcess implements AutoCloseable {
+final class LabBot implements AutoCloseable {
     private static final Duration READY = Duration.ofMinutes(1);
     private static final Duration ANSWER = Duration.ofSeconds(90);
     private static final Duration PEACEFUL_END = Duration.ofSeconds(30);
@@ -21,20 +21,20 @@ final class BotProcess implements AutoCloseable {
     private final Path folder;
     private Program serving;
 
-    private BotProcess(Path folder) throws InterruptedException {
+    private LabBot(Path folder) throws InterruptedException {
         this.folder = folder;
         this.serving = serve();
     }
 
     /// Writes a configuration and starts; `edits` are replacements in its text.
-    static BotProcess in(Path folder, Map<String, String> edits) throws InterruptedException {
+    static LabBot in(Path folder, Map<String, String> edits) throws InterruptedException {
         configure(folder, edits);
-        return new BotProcess(folder);
+        return new LabBot(folder);
     }
 
     /// As the lab has configured it: for the hosts, certificates and members that it really has.
-    static BotProcess ofTheLab() throws InterruptedException {
-        return new BotProcess(Lab.STATE);
+    static LabBot ofTheLab() throws InterruptedException {
+        return new LabBot(Lab.STATE);
     }
 
     static Path configure(Path folder, Map<String, String> edits) {
