@@ -1,6 +1,6 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Inbox.Left;
 import dev.quorate.core.port.Incoming;
@@ -169,9 +169,9 @@ final class DeliveryTable {
                     .bind("mac", row.mac())
                     .execute());
             forged.remove(number);
-            told.add("The delivery " + PlainText.line(row.id()) + ", which claims that "
-                    + PlainText.line(row.accountChat())
-                    + ":" + PlainText.line(row.accountId()) + " said something in " + PlainText.line(row.room())
+            told.add("The delivery " + Escaped.line(row.id()) + ", which claims that "
+                    + Escaped.line(row.accountChat())
+                    + ":" + Escaped.line(row.accountId()) + " said something in " + Escaped.line(row.room())
                     + ", was not written by a bot that has my key.");
         });
         return told;

@@ -1,6 +1,6 @@
 package dev.quorate.core.delivery;
 
-import dev.quorate.core.layout.Inert;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.Slice;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class LogText {
         switch (piece) {
             case Piece.Said(var lines) -> {
                 var text = new StringBuilder();
-                lines.forEach(line -> text.append(Inert.line(line)).append('\n'));
+                lines.forEach(line -> text.append(Escaped.forChat(line)).append('\n'));
                 parts.add(Body.of(text.toString()));
             }
             case Piece.Kept(var slice) -> add(slice, parts);

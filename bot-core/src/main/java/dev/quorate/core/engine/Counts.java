@@ -2,7 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Incoming;
 
 /// Whether something that was said still counts when a bot hears it late, or a second time.
@@ -15,7 +15,7 @@ enum Counts {
     AT_ONCE_ONLY;
 
     static Counts of(Grammar grammar, Incoming incoming) {
-        return grammar.parse(PlainText.line(incoming.text())) instanceof ParsedCommand.Control control
+        return grammar.parse(Escaped.line(incoming.text())) instanceof ParsedCommand.Control control
                 ? control.order() == ParsedCommand.Order.STOP ? ALWAYS : AT_ONCE_ONLY
                 : ONCE;
     }

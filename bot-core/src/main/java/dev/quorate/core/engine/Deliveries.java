@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.PlainText;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inbox;
@@ -96,7 +96,7 @@ final class Deliveries {
 
     /// Whoever waits at a terminal with a script sees that it was not answered.
     private void apologize(Incoming incoming) {
-        var words = "I was interrupted while I answered `" + PlainText.line(incoming.text())
+        var words = "I was interrupted while I answered `" + Escaped.line(incoming.text())
                 + "`; look at `status`, then say it again if it is not there.";
         end(incoming, isShared(incoming) ? new Notice.Broken("", words) : new Notice.Answered(words));
     }
@@ -108,7 +108,7 @@ final class Deliveries {
                     incoming,
                     new Notice.Refused(new Refusal(
                             "I did nothing.",
-                            "The bot that led when you said `" + PlainText.line(incoming.text())
+                            "The bot that led when you said `" + Escaped.line(incoming.text())
                                     + "` went away before it took it up.",
                             "Say it again if you still mean it.")));
         }

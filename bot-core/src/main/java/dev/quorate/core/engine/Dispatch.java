@@ -2,8 +2,8 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.PlainText;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal;
@@ -66,7 +66,7 @@ final class Dispatch {
     }
 
     private ParsedCommand heard(Incoming incoming) {
-        return grammar.parse(PlainText.line(incoming.text()));
+        return grammar.parse(Escaped.line(incoming.text()));
     }
 
     /// Throws a JournalException where the record fails: then nobody knows what of it was done.

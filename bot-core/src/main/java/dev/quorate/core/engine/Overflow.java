@@ -1,6 +1,6 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.layout.Inert;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.Remark;
 import dev.quorate.core.run.Slice;
@@ -34,7 +34,7 @@ final class Overflow implements AutoCloseable {
     record Heard(List<String> last, Slice slice) {}
 
     void add(String line) {
-        var inert = Inert.line(line);
+        var inert = Escaped.forChat(line);
         file.add(inert);
         last.addLast(inert);
         if (last.size() > SHOWN) {
@@ -57,7 +57,7 @@ final class Overflow implements AutoCloseable {
     Heard take() {
         var heard = new Heard(
                 Stream.concat(remarks.stream(), last.stream())
-                        .map(line -> Inert.cut(line, LONGEST_SHOWN))
+                        .map(line -> Escaped.cut(line, LONGEST_SHOWN))
                         .toList(),
                 file.cut());
         remarks.clear();

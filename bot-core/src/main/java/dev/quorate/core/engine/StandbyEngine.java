@@ -1,8 +1,8 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.command.Grammar;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.notice.PlainText;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -60,7 +60,7 @@ public final class StandbyEngine implements MessageHandler {
             chat.tell(
                     new Place(incoming.place().room(), "announcement"),
                     new Notice.Answered("No bot leads at the moment. The next one hears this `"
-                            + PlainText.line(incoming.text()) + "` before any run goes on."));
+                            + Escaped.line(incoming.text()) + "` before any run goes on."));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Step;
 import java.util.List;
 
@@ -56,7 +57,7 @@ public final class Choices {
     /// that no long title can push them out.
     public static String meant(Card card, ButtonId id) {
         var plan = card.request().plan();
-        return "Cluster " + Inert.cut(plan.ask().cluster().value(), 80) + ", plan "
+        return "Cluster " + Escaped.cut(plan.ask().cluster().value(), 80) + ", plan "
                 + plan.digest().brief() + ". " + weight(card, id) + " " + Headline.action(card) + ".";
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.run.RunState;
 
 /// A card in a few words, the state first.
@@ -18,7 +19,7 @@ public final class Headline {
     /// What a locked phone shows: cluster, state and action within its first 60 characters.
     public static String brief(Card card) {
         var cluster = card.request().plan().ask().cluster().value();
-        return Inert.cut(cluster, CLUSTER) + " " + word(card.state()) + ": " + action(card) + ".";
+        return Escaped.cut(cluster, CLUSTER) + " " + word(card.state()) + ": " + action(card) + ".";
     }
 
     /// The title without the cluster's name, which stands beside it.

@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Remark;
 import java.util.ArrayList;
@@ -65,16 +66,16 @@ public final class HostOutput {
     /// Every line, and the checksum of all of them at the end.
     public static Document log(Notice.HostLines about, List<String> all) {
         var text = new StringBuilder();
-        all.forEach(line -> text.append(Inert.line(line)).append('\n'));
+        all.forEach(line -> text.append(Escaped.forChat(line)).append('\n'));
         var end = end(about, all.size(), Fingerprint.sha256(text.toString()));
         return new Document(end.fileName(), end.title(), text + end.text());
     }
 
     /// The same without the lines: its text is what stands below them.
     public static Document end(Notice.HostLines about, long lines, String sha256) {
-        var text = "# " + lines + " lines of " + Inert.line(about.unit()) + " on " + about.host()
+        var text = "# " + lines + " lines of " + Escaped.forChat(about.unit()) + " on " + about.host()
                 + "; SHA-256 of the lines above: " + sha256 + "\n";
-        return new Document(fileName(about), Inert.plain(heading(about)), text);
+        return new Document(fileName(about), Escaped.label(heading(about)), text);
     }
 
     static Line heading(String text) {
@@ -114,7 +115,7 @@ public final class HostOutput {
     }
 
     private static Line gutter(String line) {
-        return Line.of("| " + Inert.cut(Inert.line(line), LINE));
+        return Line.of("| " + Escaped.cut(Escaped.forChat(line), LINE));
     }
 
     private static String heading(Notice.HostLines about) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public final class LateOutput {
         var lines = new ArrayList<String>();
         journals.forEach(journal -> {
             lines.add(heading(journal));
-            journal.lines().forEach(line -> lines.add("| " + Inert.line(line)));
+            journal.lines().forEach(line -> lines.add("| " + Escaped.forChat(line)));
         });
         var total =
                 journals.stream().mapToLong(journal -> journal.lines().size()).sum();
@@ -31,13 +32,13 @@ public final class LateOutput {
     }
 
     private static Line line(String text) {
-        return Line.of(Inert.cut(text, HostOutput.LINE));
+        return Line.of(Escaped.cut(text, HostOutput.LINE));
     }
 
     /// No line of a host begins like a heading: theirs stand behind a gutter.
     private static String heading(HostJournal journal) {
         var about = journal.about();
-        return "== " + about.mark() + ": " + Inert.line(about.unit()) + " on " + about.host() + ", "
+        return "== " + about.mark() + ": " + Escaped.forChat(about.unit()) + " on " + about.host() + ", "
                 + counted(journal.lines().size(), "line");
     }
 
@@ -46,7 +47,7 @@ public final class LateOutput {
         var end = "# " + counted(total, "line") + " in " + counted(journals.size(), "journal")
                 + "; SHA-256 of everything above: " + Fingerprint.sha256(text) + "\n";
         return new Document(
-                "plan-" + journals.getFirst().about().plan() + "-late.log", Inert.plain(title(journals)), text + end);
+                "plan-" + journals.getFirst().about().plan() + "-late.log", Escaped.label(title(journals)), text + end);
     }
 
     private static String title(List<HostJournal> journals) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -69,7 +70,7 @@ public record Line(List<Span> spans) {
         var kept = new ArrayList<Span>();
         var room = most;
         for (var span : spans) {
-            var text = span.text().length() <= room - 6 ? span.text() : Inert.cut(span.text() + "      ", room);
+            var text = span.text().length() <= room - 6 ? span.text() : Escaped.cut(span.text() + "      ", room);
             kept.add(new Span(text, span.style()));
             room -= text.length();
             if (room <= 6) {
@@ -80,7 +81,7 @@ public record Line(List<Span> spans) {
     }
 
     private Line with(String text, Style style) {
-        var safe = Inert.line(text);
+        var safe = Escaped.forChat(text);
         if (safe.isEmpty()) {
             return this;
         }

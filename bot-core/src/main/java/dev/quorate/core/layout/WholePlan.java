@@ -2,6 +2,7 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.CardText;
+import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class WholePlan {
         var text = String.join("\n", lines(card).stream().map(Line::plain).toList());
         return new Document(
                 fileName(card),
-                Inert.plain("Plan " + digest.brief() + ": " + plan.title()),
+                Escaped.label("Plan " + digest.brief() + ": " + plan.title()),
                 text + "\n\ndigest of the plan: " + digest.hex() + "\n");
     }
 

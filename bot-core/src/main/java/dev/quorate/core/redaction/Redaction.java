@@ -1,6 +1,6 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.redaction.Secret.Span;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
@@ -44,7 +44,7 @@ public final class Redaction {
 
     /// One line, redacted and made harmless for terminals and chats.
     public String line(String text) {
-        return PlainText.line(hideUnseen(text));
+        return Escaped.line(hideUnseen(text));
     }
 
     /// Lines that belong together, so that a key that spans them is hidden in each.

@@ -1,6 +1,6 @@
 package dev.quorate.core.redaction;
 
-import dev.quorate.core.layout.Ansi;
+import dev.quorate.core.notice.Ansi;
 
 /// What nobody sees on a screen and what would yet keep a secret from being recognized: terminal sequences, and
 /// characters without a shape of their own such as zero-width and bidirectional ones.

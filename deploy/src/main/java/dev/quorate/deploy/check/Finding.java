@@ -2,7 +2,7 @@ package dev.quorate.deploy.check;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import java.time.Instant;
 import java.util.Locale;
 
@@ -20,8 +20,8 @@ public record Finding(Level level, String what, String instead) {
     }
 
     public Finding {
-        what = PlainText.line(what);
-        instead = PlainText.line(instead);
+        what = Escaped.line(what);
+        instead = Escaped.line(instead);
     }
 
     public static Finding ok(String what) {

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.config;
 
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.deploy.yaml.Complaint;
 import dev.quorate.deploy.yaml.Spot;
 import java.io.IOException;
@@ -50,7 +50,7 @@ public final class ConfigurationFile {
         try {
             return new Loaded.Read<>(reader.apply(root(file)));
         } catch (Complaint complaint) {
-            return new Loaded.Wrong<>(PlainText.line(String.valueOf(complaint.getMessage())));
+            return new Loaded.Wrong<>(Escaped.line(String.valueOf(complaint.getMessage())));
         }
     }
 

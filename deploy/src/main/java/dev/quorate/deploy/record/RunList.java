@@ -2,7 +2,7 @@ package dev.quorate.deploy.record;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.Entry;
@@ -51,7 +51,7 @@ public final class RunList {
                 plan.ask().cluster().value(),
                 progress.state().word(),
                 progress.request().asker(),
-                PlainText.line(plan.title()));
+                Escaped.line(plan.title()));
         var json = json(progress.run(), progress.state().word(), plan.title())
                 .put("at", at.toString())
                 .put("room", progress.place().room())
@@ -63,7 +63,7 @@ public final class RunList {
     }
 
     private static Row unreadable(RunId run, String why) {
-        return new Row(List.of("", run.value(), "", UNREADABLE, "", PlainText.line(why)), json(run, UNREADABLE, why));
+        return new Row(List.of("", run.value(), "", UNREADABLE, "", Escaped.line(why)), json(run, UNREADABLE, why));
     }
 
     /// What is not known of a run is null.

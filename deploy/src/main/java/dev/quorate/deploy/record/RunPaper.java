@@ -1,9 +1,8 @@
 package dev.quorate.deploy.record;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.quorate.core.layout.Inert;
 import dev.quorate.core.notice.CardText;
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
@@ -97,8 +96,8 @@ public final class RunPaper {
                 "Plan: " + last.digest().hex(),
                 "Cluster: " + last.request().plan().ask().cluster() + ", id "
                         + last.request().plan().clusterId(),
-                "Asked by " + Inert.plain(last.request().asker()) + " in "
-                        + Inert.plain(asked.place().room()) + " at "
+                "Asked by " + Escaped.label(last.request().asker()) + " in "
+                        + Escaped.label(asked.place().room()) + " at "
                         + Times.milli(story.first().at()),
                 "Record: " + sealed.size() + " events at positions "
                         + sealed.getFirst().position() + " to " + end.position() + ", head " + end.head());
@@ -106,7 +105,7 @@ public final class RunPaper {
 
     private List<String> plan() {
         var card = CardText.of(last.request().plan());
-        return card.lines().map(PlainText::line).toList();
+        return card.lines().map(Escaped::line).toList();
     }
 
     private List<String> events() {

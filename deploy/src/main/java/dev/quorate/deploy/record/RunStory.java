@@ -3,7 +3,7 @@ package dev.quorate.deploy.record;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.notice.CardText;
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
@@ -64,7 +64,7 @@ public final class RunStory {
         lines.add("run " + last.entry().run() + " - " + plan.title() + " in "
                 + plan.ask().cluster() + " - " + last.now().state().word());
         lines.add("plan " + plan.digest().hex());
-        CardText.of(plan).lines().map(PlainText::line).forEach(lines::add);
+        CardText.of(plan).lines().map(Escaped::line).forEach(lines::add);
         lines.add("");
         lines.addAll(eventLines());
         return lines;
@@ -73,7 +73,7 @@ public final class RunStory {
     /// What happened, without the plan.
     List<String> eventLines() {
         return told.stream()
-                .flatMap(event -> event.lines().stream().map(line -> stamp(event.entry()) + PlainText.line(line)))
+                .flatMap(event -> event.lines().stream().map(line -> stamp(event.entry()) + Escaped.line(line)))
                 .toList();
     }
 

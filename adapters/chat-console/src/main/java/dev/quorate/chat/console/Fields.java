@@ -2,12 +2,13 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.notice.Escaped;
 import java.util.List;
 
 /// A JSON object being filled, in order. Every text is made harmless on its way in; an empty text is null.
 record Fields(ObjectNode node) {
     Fields with(String key, String value) {
-        node.put(key, value.isEmpty() ? null : Harmless.text(value));
+        node.put(key, value.isEmpty() ? null : Escaped.text(value));
         return this;
     }
 
@@ -34,7 +35,7 @@ record Fields(ObjectNode node) {
 
     Fields texts(String key, List<String> values) {
         var array = node.putArray(key);
-        values.forEach(value -> array.add(Harmless.text(value)));
+        values.forEach(value -> array.add(Escaped.text(value)));
         return this;
     }
 

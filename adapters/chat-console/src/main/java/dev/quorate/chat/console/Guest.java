@@ -1,6 +1,6 @@
 package dev.quorate.chat.console;
 
-import dev.quorate.core.notice.PlainText;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
@@ -98,7 +98,7 @@ final class Guest {
     private String noMasks() {
         return "You cannot speak as somebody else: "
                 + (hall.allowsSomebodyAs()
-                        ? "only root may, and you are " + PlainText.line(peer.user()) + "."
+                        ? "only root may, and you are " + Escaped.line(peer.user()) + "."
                         : "allow-as is not set in this bot's configuration.")
                 + " Connect without `as`.";
     }
@@ -137,7 +137,7 @@ final class Guest {
 
     /// As the others in the room see it; a mask shows who wears it, and `sudo` who is behind it.
     private String who(Seat at) {
-        return PlainText.line(
+        return Escaped.line(
                 at.person().equals(peer.user()) ? peer.named() : at.person() + " (said by " + peer.named() + ")");
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.notice.Escaped;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -98,7 +99,7 @@ final class Interactive {
     }
 
     private void tell(String text) {
-        prompt.print("-- " + Harmless.text(text));
+        prompt.print("-- " + Escaped.text(text));
     }
 
     private void leave(int code) {

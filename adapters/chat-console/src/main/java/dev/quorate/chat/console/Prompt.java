@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.notice.Escaped;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +133,7 @@ final class Prompt {
         try {
             var offered = offers.poll(COMPLETION_MILLIS, TimeUnit.MILLISECONDS);
             for (var line : offered == null ? new ArrayList<String>() : offered) {
-                found.add(new Candidate(Harmless.text(line)));
+                found.add(new Candidate(Escaped.text(line)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

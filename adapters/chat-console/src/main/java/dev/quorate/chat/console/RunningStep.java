@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.notice.Escaped;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -68,12 +69,12 @@ final class RunningStep {
             return Optional.of("step " + at.step() + ", " + seconds + " s" + news());
         }
         var steps = plan.json().path("steps");
-        var title = Harmless.text(steps.path(at.step() - 1).path("title").asText(""));
+        var title = Escaped.text(steps.path(at.step() - 1).path("title").asText(""));
         return Optional.of("step " + at.step() + " of " + steps.size() + ": " + title + ", " + seconds + " s" + news());
     }
 
     /// The card's text names the plan and its state first.
     private String news() {
-        return latest.equals(before) ? "" : "; " + Harmless.text(latest.substring(latest.indexOf(": ") + 2));
+        return latest.equals(before) ? "" : "; " + Escaped.text(latest.substring(latest.indexOf(": ") + 2));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.notice.Escaped;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -34,13 +35,13 @@ final class Transcript {
     }
 
     private List<String> card(ChatLine line) {
-        var lines = new ArrayList<>(Harmless.lines(line.text("text")));
+        var lines = new ArrayList<>(Escaped.lines(line.text("text")));
         lines.set(0, clock(line) + lines.getFirst());
         return paint.all(line, lines);
     }
 
     private List<String> stamped(ChatLine line, String text) {
-        var lines = new ArrayList<>(Harmless.lines(text));
+        var lines = new ArrayList<>(Escaped.lines(text));
         lines.replaceAll(MARGIN::concat);
         lines.set(0, clock(line) + lines.getFirst().substring(MARGIN.length()));
         return paint.all(line, lines);

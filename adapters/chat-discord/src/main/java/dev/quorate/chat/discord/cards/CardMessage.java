@@ -1,13 +1,13 @@
 package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.layout.Headline;
-import dev.quorate.core.layout.Inert;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.PlanFacts;
 import dev.quorate.core.layout.SmallPrint;
 import dev.quorate.core.layout.StepLines;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class CardMessage {
         var facts = Markdown.of(facts(card), MessageLimits.FACTS);
         var room = MessageLimits.CARD - heading.length() - facts.length() - MessageLimits.SMALL_PRINT;
         var steps = StepLines.of(card, room, room, line -> Markdown.of(line).length());
-        var small = Line.of(Inert.plain(smallPrint(card, steps.hidden() == 0, asks)));
+        var small = Line.of(Escaped.label(smallPrint(card, steps.hidden() == 0, asks)));
         return new Text(
                 heading,
                 facts,

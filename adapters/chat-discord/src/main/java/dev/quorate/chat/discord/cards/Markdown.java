@@ -1,8 +1,8 @@
 package dev.quorate.chat.discord.cards;
 
-import dev.quorate.core.layout.Inert;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Line.Span;
+import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -159,7 +159,7 @@ final class Markdown {
 
     /// Invitations and gifts are found without an address in front of them.
     private static String unlinked(String text) {
-        var safe = Inert.defused(text);
+        var safe = Escaped.defused(text);
         var out = new StringBuilder(safe.length());
         for (var at = 0; at < safe.length(); at++) {
             var isDot = safe.charAt(at) == '.'

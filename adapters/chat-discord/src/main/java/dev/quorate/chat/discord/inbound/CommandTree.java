@@ -2,7 +2,7 @@ package dev.quorate.chat.discord.inbound;
 
 import dev.quorate.core.command.Field;
 import dev.quorate.core.command.Offer;
-import dev.quorate.core.layout.Inert;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Phrase;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +74,7 @@ final class CommandTree {
     }
 
     private static SubcommandData subcommand(String name, Offer offer) {
-        return new SubcommandData(name, Inert.cut(offer.summary(), LONGEST_TEXT))
+        return new SubcommandData(name, Escaped.cut(offer.summary(), LONGEST_TEXT))
                 .addOptions(offer.fields().stream().map(CommandTree::option).toList());
     }
 
@@ -82,7 +82,7 @@ final class CommandTree {
         return new OptionData(
                         OptionType.STRING,
                         field.name(),
-                        Inert.cut(field.about(), LONGEST_TEXT),
+                        Escaped.cut(field.about(), LONGEST_TEXT),
                         field.required(),
                         isCompleted(field.kind()))
                 .setMaxLength(LONGEST_VALUE);

@@ -3,7 +3,7 @@ package dev.quorate.chat.discord.inbound;
 import dev.quorate.chat.discord.api.Spot;
 import dev.quorate.core.command.Candidate;
 import dev.quorate.core.delivery.TypedText;
-import dev.quorate.core.layout.Inert;
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.MessageHandler;
@@ -88,7 +88,7 @@ final class Interactions {
 
     /// Promises no answer: who says too much at once is not heard, and whoever hears does not say so.
     private static String read(String sentence) {
-        return "I read: `" + Inert.cut(Inert.plain(sentence), SHOWN) + "`";
+        return "I read: `" + Escaped.cut(Escaped.label(sentence), SHOWN) + "`";
     }
 
     private static Map<String, String> filled(CommandInteractionPayload command) {
@@ -105,7 +105,7 @@ final class Interactions {
                 choices.stream()
                         .filter(choice -> choice.value().length() <= LONGEST_CHOICE)
                         .map(choice -> new Command.Choice(
-                                Inert.cut(Inert.line(choice.label()), LONGEST_CHOICE), choice.value()))
+                                Escaped.cut(Escaped.forChat(choice.label()), LONGEST_CHOICE), choice.value()))
                         .limit(MOST_CHOICES)
                         .toList());
     }

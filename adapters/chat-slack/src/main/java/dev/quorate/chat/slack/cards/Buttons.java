@@ -8,8 +8,8 @@ import com.slack.api.model.block.element.ButtonElement;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.layout.Choices;
 import dev.quorate.core.layout.Choices.Choice;
-import dev.quorate.core.layout.Inert;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Escaped;
 import java.util.List;
 
 /// The choices of a card as buttons. What cannot be unsaid is asked about once more: an approval that no form
@@ -36,7 +36,7 @@ final class Buttons {
                 .value(card.request().plan().digest().hex())
                 .text(Paper.words(choice.label()))
                 .accessibilityLabel(
-                        Inert.cut(Inert.plain(choice.label() + ", plan " + brief(card) + ", " + cluster), 75));
+                        Escaped.cut(Escaped.label(choice.label() + ", plan " + brief(card) + ", " + cluster), 75));
         switch (choice.weight()) {
             case PLAIN -> {}
             case PRIMARY -> button.style("primary");
@@ -53,7 +53,7 @@ final class Buttons {
     private static ConfirmationDialogObject confirm(Card card, Choice choice, String title) {
         return ConfirmationDialogObject.builder()
                 .title(Paper.words(title))
-                .text(Paper.words(Inert.cut(Inert.plain(Choices.meant(card, choice.id())), 300)))
+                .text(Paper.words(Escaped.cut(Escaped.label(Choices.meant(card, choice.id())), 300)))
                 .confirm(Paper.words(choice.label()))
                 .deny(Paper.words("Go back"))
                 .build();

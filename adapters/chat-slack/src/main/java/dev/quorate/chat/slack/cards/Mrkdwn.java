@@ -1,6 +1,6 @@
 package dev.quorate.chat.slack.cards;
 
-import dev.quorate.core.layout.Inert;
+import dev.quorate.core.notice.Escaped;
 
 /// Text for the `text` of a message, which Slack reads as mrkdwn.
 final class Mrkdwn {
@@ -8,7 +8,7 @@ final class Mrkdwn {
 
     /// Nothing in it is a mention, a link or markup.
     static String inert(String text) {
-        return Inert.defused(Inert.line(text))
+        return Escaped.defused(Escaped.forChat(text))
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")

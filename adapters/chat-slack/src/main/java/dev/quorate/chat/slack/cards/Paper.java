@@ -9,9 +9,9 @@ import com.slack.api.model.block.element.RichTextElement;
 import com.slack.api.model.block.element.RichTextPreformattedElement;
 import com.slack.api.model.block.element.RichTextSectionElement;
 import dev.quorate.core.delivery.Rendered;
-import dev.quorate.core.layout.Inert;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,14 +22,14 @@ final class Paper {
 
     static HeaderBlock header(String text) {
         return HeaderBlock.builder()
-                .text(words(Inert.cut(Inert.plain(text), MessageLimits.HEADER)))
+                .text(words(Escaped.cut(Escaped.label(text), MessageLimits.HEADER)))
                 .build();
     }
 
     /// Small print.
     static ContextBlock small(String text) {
         return ContextBlock.builder()
-                .elements(List.of(words(Inert.cut(Inert.plain(text), 1_000))))
+                .elements(List.of(words(Escaped.cut(Escaped.label(text), 1_000))))
                 .build();
     }
 
@@ -86,7 +86,7 @@ final class Paper {
         for (var line : lines) {
             var more = Mrkdwn.inert(line.plain());
             if (text.length() + more.length() + 1 > MessageLimits.TEXT - 40) {
-                return text.isEmpty() ? Inert.cut(more, MessageLimits.TEXT - 40) : text + "\n(more in the message)";
+                return text.isEmpty() ? Escaped.cut(more, MessageLimits.TEXT - 40) : text + "\n(more in the message)";
             }
             text.append(text.isEmpty() ? "" : "\n").append(more);
         }

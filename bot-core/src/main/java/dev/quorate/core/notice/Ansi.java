@@ -1,4 +1,4 @@
-package dev.quorate.core.layout;
+package dev.quorate.core.notice;
 
 /// Finds whole terminal sequences (ECMA-48): control sequences, control strings, and two-character escapes.
 public final class Ansi {
