@@ -27,28 +27,32 @@ public final class Retry {
     }
 
     /// Empty once it was denied.
-    public <T> Optional<T> until(Supplier<Asked<T>> question) throws InterruptedException {
+    public <T> Optional<T> until(Supplier<Result<T>> question) throws InterruptedException {
         for (var tries = 1; ; tries++) {
             switch (question.get()) {
-                case Asked.Said<T>(var value) -> {
+                case Result.Done<T>(var value) -> {
                     return Optional.of(value);
                 }
-                case Asked.Denied<T>(var advice) -> {
+                case Result.Refused<T>(_, var advice, _) -> {
                     LOG.error("{}: {}", chat, advice);
                     reach.accept(new ConnectionState.Refused(advice));
                     return Optional.empty();
                 }
-                case Asked.Later<T>(var wait, var why) -> {
-                    LOG.warn("{} is not reached yet: {}", chat, why);
-                    reach.accept(new ConnectionState.Connecting(why));
-                    clock.pause(wait.isZero() ? afterTries(tries) : wait);
-                }
+                case Result.Later<T>(var wait) -> waitFor(wait, "it asks me to wait for " + wait.toSeconds() + " s");
+                case Result.Unreached<T>(var why) -> waitFor(afterTries(tries), why);
+                case Result.Unknown<T>(var why) -> waitFor(afterTries(tries), why);
             }
         }
     }
 
+    private void waitFor(Duration time, String why) throws InterruptedException {
+        LOG.warn("{} is not reached yet: {}", chat, why);
+        reach.accept(new ConnectionState.Connecting(why));
+        clock.pause(time);
+    }
+
     /// The same for what somebody can set right without starting us again: while it is denied, it is asked each minute.
-    public <T> T untilAllowed(Supplier<Asked<T>> question) throws InterruptedException {
+    public <T> T untilAllowed(Supplier<Result<T>> question) throws InterruptedException {
         var answer = until(question);
         while (answer.isEmpty()) {
             clock.pause(LONGEST);

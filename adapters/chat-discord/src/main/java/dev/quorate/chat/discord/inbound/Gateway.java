@@ -5,8 +5,8 @@ import dev.quorate.chat.discord.api.Breaker;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.SessionStarts;
 import dev.quorate.chat.discord.api.Token;
-import dev.quorate.core.delivery.Asked;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.Result;
 import dev.quorate.core.delivery.Retry;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -157,15 +157,15 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private Asked<JDA> begun() {
+    private Result<JDA> begun() {
         end = new ArrayBlockingQueue<>(1);
         try {
-            return new Asked.Said<>(builder(end).build());
+            return new Result.Done<>(builder(end).build());
         } catch (InvalidTokenException _) {
-            return new Asked.Denied<>(GatewayAdvice.BAD_TOKEN);
+            return new Result.Refused<>("invalid token", GatewayAdvice.BAD_TOKEN, Result.Reach.ACCOUNT);
         } catch (RuntimeException e) {
             var cause = e.getCause() == null ? e : e.getCause();
-            return new Asked.Later<>(Duration.ZERO, String.valueOf(cause.getMessage()));
+            return new Result.Unreached<>(String.valueOf(cause.getMessage()));
         }
     }
 

@@ -5,7 +5,7 @@ import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
 import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.cards.BlockKit;
-import dev.quorate.core.delivery.Asked;
+import dev.quorate.core.delivery.Result;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -34,7 +34,7 @@ final class Greeting implements Opening {
         R made() throws IOException, SlackApiException;
     }
 
-    Asked<Self> self() {
+    Result<Self> self() {
         return asked(
                 "auth.test",
                 "bot-token-file",
@@ -43,7 +43,7 @@ final class Greeting implements Opening {
                         Objects.requireNonNull(answer.getUserId()), Objects.requireNonNull(answer.getTeamId())));
     }
 
-    Asked<String> socketAddress() {
+    Result<String> socketAddress() {
         return asked(
                 "apps.connections.open",
                 "app-token-file",
@@ -66,31 +66,33 @@ final class Greeting implements Opening {
         }
     }
 
-    private static <R extends SlackApiTextResponse, T> Asked<T> asked(
+    private static <R extends SlackApiTextResponse, T> Result<T> asked(
             String method, String tokenFile, Call<R> call, Function<R, T> value) {
         try {
             var answer = call.made();
             return answer.isOk()
-                    ? new Asked.Said<>(value.apply(answer))
+                    ? new Result.Done<>(value.apply(answer))
                     : refused(method, tokenFile, String.valueOf(answer.getError()));
         } catch (SlackApiException e) {
-            return new Asked.Later<>(
-                    retryAfter(e), method + " was answered " + e.getResponse().code());
+            var wait = retryAfter(e);
+            return wait.isZero()
+                    ? new Result.Unreached<>(
+                            method + " was answered " + e.getResponse().code())
+                    : new Result.Later<>(wait);
         } catch (IOException e) {
-            return new Asked.Later<>(Duration.ZERO, method + " got no answer: " + e.getMessage());
+            return new Result.Unreached<>(method + " got no answer: " + e.getMessage());
         } catch (RuntimeException e) {
             // What the SDK makes of an empty answer, a page of a proxy, or one without what was asked for.
             LOG.debug("{} was answered oddly", method, e);
-            return new Asked.Later<>(
-                    Duration.ZERO, method + " got an answer that is not Slack's; look at the proxy on the way");
+            return new Result.Unreached<>(method + " got an answer that is not Slack's; look at the proxy on the way");
         }
     }
 
-    private static <T> Asked<T> refused(String method, String tokenFile, String error) {
+    private static <T> Result<T> refused(String method, String tokenFile, String error) {
         return ConnectionAdvice.about(error, tokenFile)
-                .<Asked<T>>map(
-                        advice -> new Asked.Denied<>("Slack refused " + method + " with `" + error + "`. " + advice))
-                .orElseGet(() -> new Asked.Later<>(Duration.ZERO, method + " was answered `" + error + "`"));
+                .<Result<T>>map(advice -> new Result.Refused<>(
+                        error, "Slack refused " + method + " with `" + error + "`. " + advice, Result.Reach.ACCOUNT))
+                .orElseGet(() -> new Result.Unreached<>(method + " was answered `" + error + "`"));
     }
 
     private static Duration retryAfter(SlackApiException e) {

@@ -14,8 +14,8 @@ import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
-import dev.quorate.core.delivery.Asked;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.Result;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -488,7 +488,7 @@ final class SocketWayTest {
     }
 
     private String socketAddress() {
-        return greeting().socketAddress() instanceof Asked.Said<String>(var address) ? address : "";
+        return greeting().socketAddress() instanceof Result.Done<String>(var address) ? address : "";
     }
 
     private void awaitReady() {
