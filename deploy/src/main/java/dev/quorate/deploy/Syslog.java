@@ -24,7 +24,7 @@ final class Syslog implements AutoCloseable {
 
     private final InetSocketAddress at;
     private final LoggerContext context = new LoggerContext();
-    private final SyslogAppender appender = new SyslogAppender();
+    private final SyslogAppender appender;
     private final ThreadPoolExecutor lines = new ThreadPoolExecutor(
             1,
             1,
@@ -34,6 +34,12 @@ final class Syslog implements AutoCloseable {
             Thread.ofPlatform().daemon().name("syslog").factory());
 
     Syslog(InetSocketAddress at) {
+        this(at, new SyslogAppender());
+    }
+
+    /// The appender looks the host up when it starts.
+    Syslog(InetSocketAddress at, SyslogAppender appender) {
+        this.appender = appender;
         this.at = at;
         appender.setContext(context);
         appender.setSyslogHost(at.getHostString());

@@ -2,6 +2,7 @@ package dev.quorate.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.net.SyslogAppender;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -9,6 +10,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// What a syslog daemon on this machine gets.
@@ -30,9 +33,23 @@ final class SyslogTest {
     }
 
     @Test
-    void a_host_that_cannot_be_found_holds_up_nobody() {
-        try (var syslog = new Syslog(InetSocketAddress.createUnresolved("no-such-host.invalid", 514))) {
+    void a_host_that_cannot_be_found_holds_up_nobody() throws IOException {
+        var nameServerAnswers = new CompletableFuture<Boolean>().completeOnTimeout(false, 30, TimeUnit.SECONDS);
+        var slowLookup = new SyslogAppender() {
+            @Override
+            public void start() {
+                nameServerAnswers.join();
+                super.start();
+            }
+        };
+        try (var daemon = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+                var syslog = new Syslog(
+                        InetSocketAddress.createUnresolved("127.0.0.1", daemon.getLocalPort()), slowLookup)) {
             syslog.send("checkpoint 107:1d4e2367ab of the record");
+            assertThat(nameServerAnswers.complete(true))
+                    .as("send returned before the lookup ended")
+                    .isTrue();
+            assertThat(received(daemon)).endsWith("checkpoint 107:1d4e2367ab of the record");
         }
     }
 

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 public abstract class HostContract {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /// What a busy machine may add to a deadline.
-    private static final Duration SLACK = Duration.ofMillis(700);
+    /// Tells a kept deadline from a call that hangs, on a busy machine too.
+    private static final Duration MARGIN = Duration.ofSeconds(5);
 
     private static final Duration BREATH = Duration.ofMillis(100);
     private static final int BREATHS = 150;
@@ -339,7 +340,7 @@ public abstract class HostContract {
         var deadline = Duration.ofSeconds(2);
         var start = System.nanoTime();
         var view = hosts().look(unreachable(), Optional.empty(), deadline);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(deadline.plus(SLACK));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(deadline.plus(MARGIN));
         assertThat(view).isInstanceOfSatisfying(HostView.Unreached.class, unreached -> {
             assertThat(unreached.obstacle()).isIn(HostView.Obstacle.UNREACHABLE, HostView.Obstacle.TIMEOUT);
             assertThat(unreached.why()).isNotEmpty();

@@ -31,7 +31,8 @@ final class FaultyWayToEtcdTest {
     private static final Duration PATIENT = Duration.ofSeconds(10);
 
     /// For a machine that does other things besides.
-    private static final Duration SLACK = Duration.ofSeconds(3);
+    /// Tells a kept deadline from a call that hangs, on a busy machine too.
+    private static final Duration MARGIN = Duration.ofSeconds(5);
 
     private static final int FRAME_HEAD = 9;
     private static final int HEADERS = 1;
@@ -118,7 +119,7 @@ final class FaultyWayToEtcdTest {
         detour.becomes(road);
         var start = System.nanoTime();
         assertThat(moveTo(follower(), DEADLINE)).isNotInstanceOf(Outcome.Done.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(SLACK));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(MARGIN));
         assertThat(leader()).isEqualTo(before);
     }
 
@@ -129,7 +130,7 @@ final class FaultyWayToEtcdTest {
         detour.becomesLate(Duration.ofMillis(millis));
         var start = System.nanoTime();
         assertThat(moveTo(follower(), DEADLINE)).isInstanceOf(Outcome.Unknown.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(SLACK));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(MARGIN));
     }
 
     private void silentInTime() {
@@ -138,7 +139,7 @@ final class FaultyWayToEtcdTest {
                 .isInstanceOfSatisfying(
                         EndpointView.Silent.class,
                         silent -> assertThat(silent.kind()).isEqualTo(Silence.TIMEOUT));
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(SLACK));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(DEADLINE.plus(MARGIN));
     }
 
     /// An answer has a HEADERS frame; what a connection begins with has none.

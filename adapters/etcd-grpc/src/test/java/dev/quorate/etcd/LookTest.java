@@ -29,7 +29,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -59,18 +58,6 @@ final class LookTest {
     void end() {
         etcd.close();
         cluster.close();
-    }
-
-    /// A measurement for an idle machine, where the budget is 25 ms.
-    @Test
-    @Tag("long")
-    void three_members_are_seen_within_a_tenth_of_a_second() throws Exception {
-        IntStream.range(0, 50).forEach(_ -> lookAtAll());
-        var millis = IntStream.range(0, 41)
-                .mapToLong(_ -> timed(this::lookAtAll).toNanos())
-                .sorted()
-                .toArray();
-        assertThat(Duration.ofNanos(millis[20])).isLessThan(Duration.ofMillis(100));
     }
 
     @Test

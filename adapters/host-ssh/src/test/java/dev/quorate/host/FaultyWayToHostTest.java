@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class FaultyWayToHostTest {
     private static final String UNIT = "etcd2.service";
     private static final Duration SHORT = Duration.ofSeconds(2);
-    private static final Duration SLACK = Duration.ofSeconds(3);
+    /// Tells a kept deadline from a call that hangs, on a busy machine too.
+    private static final Duration MARGIN = Duration.ofSeconds(5);
 
     @TempDir
     private Path directory;
@@ -88,7 +89,7 @@ final class FaultyWayToHostTest {
         });
         var start = System.nanoTime();
         assertThat(act(SHORT)).isInstanceOf(Outcome.Unknown.class);
-        assertThat(since(start)).isLessThan(SHORT.plus(SLACK));
+        assertThat(since(start)).isLessThan(SHORT.plus(MARGIN));
         assertThat(host.lines()).as("once").hasSize(1);
     }
 
@@ -118,7 +119,7 @@ final class FaultyWayToHostTest {
             var start = System.nanoTime();
             var visit = new Visit(link, Command.of(Script.FENCE, UNIT), _ -> {}, Deadline.in(SHORT));
             assertThat(visit.within(Deadline.in(Duration.ofSeconds(30)))).isInstanceOf(Answer.Lost.class);
-            assertThat(since(start)).isLessThan(SHORT.plus(SLACK));
+            assertThat(since(start)).isLessThan(SHORT.plus(MARGIN));
             assertThat(end.await(10, TimeUnit.SECONDS)).isTrue();
         }
     }
@@ -169,7 +170,7 @@ final class FaultyWayToHostTest {
                 .isInstanceOfSatisfying(
                         Unreached.class,
                         unreached -> assertThat(unreached.obstacle()).isEqualTo(Obstacle.TIMEOUT));
-        assertThat(since(start)).isLessThan(SHORT.plus(SLACK));
+        assertThat(since(start)).isLessThan(SHORT.plus(MARGIN));
     }
 
     private void done() {

@@ -41,9 +41,13 @@ final class IntruderTest {
 
     @Test
     void a_copy_is_whole_and_belongs_with_its_checksums_to_whom_the_directory_does() throws Exception {
+        // Only the races need many files, and each costs a sync.
+        for (var file = 10; file < 500; file++) {
+            Files.delete(data.resolve("member/wal/" + file + ".wal"));
+        }
         var ran = Ran.of(Script.COPY_DATA, data.toString(), "x1");
         assertThat(ran.status()).as(ran.err()).isZero();
-        assertThat(ran.out()).contains("member.x1: 500 files, ");
+        assertThat(ran.out()).contains("member.x1: 10 files, ");
         assertThat(owner("member.x1/wal/7.wal")).isEqualTo(INTRUDER);
         assertThat(owner("member.x1.sha256")).isEqualTo(INTRUDER);
         assertThat(Ran.of(Script.COPY_DATA, data.toString(), "x1").out()).contains("is there already");

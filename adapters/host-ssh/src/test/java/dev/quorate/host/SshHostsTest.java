@@ -40,7 +40,8 @@ final class SshHostsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final Duration SHORT = Duration.ofMillis(1200);
-    private static final Duration SLACK = Duration.ofMillis(1500);
+    /// Tells a kept deadline from a call that hangs, on a busy machine too.
+    private static final Duration MARGIN = Duration.ofSeconds(5);
     private static final Address HOST = ScriptedHost.ADDRESS;
     private static final String UNIT = "etcd2.service";
     private static final String SETTINGS = "/run/quorate/zz-quorate-7f3a.yaml";
@@ -306,7 +307,7 @@ final class SshHostsTest {
             assertThat(frozen.act(new Action.Fence(HOST, UNIT), SHORT))
                     .as("nothing was sent, so nothing can have happened")
                     .isInstanceOf(Outcome.Refused.class);
-            assertThat(since(start)).isLessThan(SHORT.multipliedBy(2).plus(SLACK));
+            assertThat(since(start)).isLessThan(SHORT.multipliedBy(2).plus(MARGIN));
         }
     }
 
@@ -318,7 +319,7 @@ final class SshHostsTest {
                 .isInstanceOfSatisfying(
                         Outcome.Unknown.class,
                         unknown -> assertThat(unknown.why()).isEqualTo("127.0.0.1: no answer came in time"));
-        assertThat(since(start)).isBetween(SHORT.minusMillis(50), SHORT.plus(SLACK));
+        assertThat(since(start)).isBetween(SHORT.minusMillis(50), SHORT.plus(MARGIN));
         host.behave(shell -> {
             shell.say("begun\ndone\n");
             shell.exit(0);

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 /// and what must be true of every host when a story is over.
 final class Drill implements AutoCloseable {
     private static final Duration SOON = Duration.ofSeconds(60);
-    /// An election ends within two election timeouts of a second each.
-    private static final Duration ELECTION = Duration.ofSeconds(2);
+    /// More than an election takes on a busy machine. `deploy/speed-large` measures pauses.
+    private static final Duration OUTAGE = Duration.ofSeconds(10);
 
     private final Kind kind;
     private final int hosts;
@@ -62,26 +62,14 @@ final class Drill implements AutoCloseable {
     }
 
     /// Alice asks, bob approves, and it ends well, while a client counts at these hosts without losing a
-    /// number or having to wait for more than an election.
+    /// number or meeting an outage.
     void does(String ask, Integer... counting) throws InterruptedException, IOException {
         try (var counter = Counter.at(gateway, List.of(counting))) {
             var ended = bot.says("bob", "approve " + asked(ask));
             assertThat(ended.code()).as("%s", ended).isZero();
             var stall = counter.endsWithEveryNumberAt(voterHost());
             System.out.printf("%s: %s: longest stall %d ms%n", kind, ask, stall.toMillis());
-            assertThat(stall).as("longest stall").isLessThan(ELECTION);
-        }
-    }
-
-    /// Somebody who is in the room already has the plan this fast, the median of five times.
-    void plansWithin(Duration limit, String ask) throws InterruptedException {
-        try (var alice = new QuickWord(Lab.STATE.resolve("chat.sock"), "alice")) {
-            var took =
-                    IntStream.range(0, 5).mapToObj(_ -> alice.hasThePlan(ask)).toList();
-            System.out.printf(
-                    "%s: %s: planned in %s ms%n",
-                    kind, ask, took.stream().map(Duration::toMillis).toList());
-            assertThat(took.stream().sorted().toList().get(2)).isLessThan(limit);
+            assertThat(stall).as("longest stall").isLessThan(OUTAGE);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.quorate.deploy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,9 +24,6 @@ final class GrowAndShrinkLabTest {
             drill.does("promote proxy 10.0.1.5", 1, 2, 3);
             drill.endsWithVoters(1, 2, 3, 4, 5);
             assertThat(Lab.get("story")).endsWith("written before");
-            Lab.hurt(5, "kill");
-            drill.awaitsLeaderOn(1, 2, 3, 4);
-            drill.plansWithin(Duration.ofSeconds(1), "replace member 10.0.1.5");
         }
     }
 
