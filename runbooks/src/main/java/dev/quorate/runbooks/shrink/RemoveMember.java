@@ -210,7 +210,8 @@ public final class RemoveMember implements Runbook {
             remarks.add("it is a learner: it has no vote");
         }
         if (!onHost) {
-            remarks.add("its host cannot be worked on: see that etcd never starts there again, or its data is deleted");
+            remarks.add("its host cannot be worked on, so its data was not compared: keep that data, and see that etcd"
+                    + " never starts there again");
         }
         if (member.voter()) {
             var ends = now.forecast(steps);

@@ -19,6 +19,17 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         if (copies.standing(host) instanceof Copies.Unsure) {
             return Optional.of(unsure(copies, host));
         }
+        if (copies.standing(host) instanceof Copies.Unread
+                && now.seen().facts(host).isEmpty()
+                && copies.lost().isPresent()) {
+            var then = copies.lost().get();
+            return Optional.of(refusals.no(
+                    "The cluster had revision " + then.revision() + " at " + copies.time(then.at())
+                            + " and has " + now.health().revision() + " now. " + host
+                            + " may hold what is missing, and I cannot read its data.",
+                    "Make that host reachable with etcd stopped, and ask `health`. If its disk is gone for"
+                            + " good, `health` names the snapshots that have more."));
+        }
         return refusals.because(
                 Copies.isUnique(copies.standing(host)),
                 "It has data that the cluster lacks: " + copies.words(host) + ".",

@@ -170,9 +170,7 @@ public final class HostGuards {
     /// A log that is there is this member's.
     public Optional<Refusal> logOf(MemberId member, ClusterId cluster) {
         var expected = new HostView.WalIdentity(member, cluster);
-        return host.facts()
-                .data()
-                .flatMap(HostView.DataDirectory::wal)
+        return usedLog()
                 .filter(wal -> !wal.equals(expected))
                 .map(wal -> refusals.no(
                         holdsLogOf(wal) + ", not of member " + member + ": a wrong host, a wrong disk or an old copy.",
@@ -182,7 +180,7 @@ public final class HostGuards {
     /// The unit is the one of the member that the others know there. A stopped one was found by its name alone, and
     /// the member may have another; where no log tells, its settings must.
     public Optional<Refusal> runs(Url peer) {
-        return host.facts().data().flatMap(HostView.DataDirectory::wal).isPresent()
+        return usedLog().isPresent()
                 ? Optional.empty()
                 : ListenUrls.away(unit, peer)
                         .map(problem -> refusals.no(
@@ -190,6 +188,18 @@ public final class HostGuards {
                                         + " may not be the unit that ran it: it has no log, and it " + problem + ".",
                                 "If another unit did, do this one by hand. If not, correct the settings of "
                                         + unit.name() + ", `systemctl daemon-reload`, then ask again."));
+    }
+
+    /// Leaves out a log that never had a leader and whose database never had a key. A wiped member writes such a log
+    /// when it starts from a static list, under whatever ids that list gives it.
+    private Optional<HostView.WalIdentity> usedLog() {
+        return host.facts()
+                .data()
+                .filter(data -> data.end().filter(end -> end.term() <= 1).isEmpty()
+                        || data.database()
+                                .filter(stored -> stored.revision() <= 1)
+                                .isEmpty())
+                .flatMap(HostView.DataDirectory::wal);
     }
 
     /// No log is there: the host has never been a member of anything.

@@ -56,7 +56,7 @@ public record Refusals(String what) {
                 "Heal the network if that is what parts them. Otherwise ask `recover cluster from "
                         + (data.isEmpty()
                                 ? "X`, X being a host that has its data."
-                                : held.getFirst().host() + "`: no other copy goes further."));
+                                : held.getFirst().host() + "`: no other copy that I could read goes further."));
     }
 
     /// As where the endpoints answer as members that are not in the list.

@@ -41,6 +41,17 @@ class KeptCopiesTest {
     }
 
     @Test
+    void a_member_out_of_reach_is_not_removed_from_a_cluster_that_has_lost_revisions() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.answer("alice", "health");
+            bot.cluster.powerOff(1);
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            assertThat(bot.refusal("alice", "remove member 10.0.1.1"))
+                    .contains("has 1 now. 10.0.1.1 may hold what is missing");
+        }
+    }
+
+    @Test
     void a_host_out_of_reach_is_not_said_to_hold_no_data() {
         var scene =
                 survivorAt(100).host(1, host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Look."));
