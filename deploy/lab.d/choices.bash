@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What the lab is made of: chosen by `up`, remembered in the state directory until `down`.
 
-flavors=(etcd2 etcd-member etcd config-file)
+flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way)
 suites=(bookworm trixie)
 
 declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]=no [etcd]= [disk]= [members]=3 [spare]=0)

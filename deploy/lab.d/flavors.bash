@@ -24,6 +24,14 @@ settings_of() { # HOST TOKEN
   bootstrap_settings "$1" "$2"
 }
 
+# The same for a unit that sets nothing itself.
+all_settings_of() { # HOST TOKEN
+  echo "name $(name_of "$1")"
+  echo "data-dir $etcd_data"
+  settings_of "$1" "$2"
+  v2_setting
+}
+
 url_settings() { # HOST
   local address scheme
   address=$(address_of "$1")

@@ -169,12 +169,6 @@ final class LookTest {
         }
     }
 
-    private static Duration timed(Runnable work) {
-        var began = System.nanoTime();
-        work.run();
-        return Duration.ofNanos(System.nanoTime() - began);
-    }
-
     private EndpointView.Answered current(Url endpoint) {
         return eventually("it reads", () -> answered(endpoint).filter(LookTest::isCurrent));
     }

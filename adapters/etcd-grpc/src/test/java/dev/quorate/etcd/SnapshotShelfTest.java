@@ -88,7 +88,7 @@ final class SnapshotShelfTest {
     }
 
     @Test
-    void what_was_not_kept_leaves_nothing() throws IOException {
+    void what_was_not_kept_leaves_nothing() throws Exception {
         try (var part = shelf.begin("broken-off.db")) {
             part.write(CONTENT);
             assertThat(directory).isDirectoryContaining("glob:**/broken-off.db.part");
@@ -97,7 +97,7 @@ final class SnapshotShelfTest {
     }
 
     @Test
-    void a_member_that_never_stops_sending_is_stopped_while_there_is_room() throws IOException {
+    void a_member_that_never_stops_sending_is_stopped_while_there_is_room() throws Exception {
         Files.createDirectories(directory);
         var looks = new AtomicInteger();
         try (var part = SnapshotPart.open(directory.resolve("endless.db"), () -> looks.incrementAndGet() < 3)) {
@@ -108,7 +108,7 @@ final class SnapshotShelfTest {
         assertThat(directory).isEmptyDirectory();
     }
 
-    private static void fill(SnapshotPart part) throws IOException {
+    private static void fill(SnapshotPart part) throws Exception {
         var piece = new byte[1 << 20];
         for (var written = 0; written < 100; written++) {
             part.write(piece);
@@ -147,7 +147,7 @@ final class SnapshotShelfTest {
         assertThat(shelf.snapshots()).isEmpty();
     }
 
-    private Optional<Snapshot> keep(String name, byte[] bytes, Instant at) throws IOException {
+    private Optional<Snapshot> keep(String name, byte[] bytes, Instant at) throws Exception {
         try (var part = shelf.begin(name)) {
             part.write(bytes);
             return part.keep(new SnapshotShelf.Origin(at, new Url("http", "10.0.1.1", 2379), 42, new ClusterId(7)));

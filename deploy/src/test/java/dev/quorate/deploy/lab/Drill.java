@@ -108,6 +108,10 @@ final class Drill implements AutoCloseable {
         var expected = List.of(voters);
         Await.holds("healthy voters on " + expected, SOON, () -> areTheVoters(expected));
         var ids = gateway.members(expected.getFirst()).keySet();
+        Await.holds(
+                "the same data on " + expected,
+                SOON,
+                () -> expected.stream().map(gateway::data).distinct().count() == 1);
         nothingIsLeft();
         Lab.hurtAll("reboot");
         Await.holds("healthy voters on " + expected + " after a power cut", SOON, () -> areTheVoters(expected));

@@ -112,6 +112,16 @@ final class Gateway {
         return found;
     }
 
+    /// Its revision and all keys with their values, by a read that asks no other member.
+    String data(int host) {
+        try {
+            var all = post(host, "/v3/kv/range", "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"serializable\":true}");
+            return all.path("header").path("revision").asText("none on host " + host) + all.path("kvs");
+        } catch (IOException e) {
+            return "host " + host + " does not answer: " + e.getMessage();
+        }
+    }
+
     private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }

@@ -23,7 +23,7 @@ record Kind(String flavor, String suite, boolean tls) {
     }
 
     String unit() {
-        return flavor.equals("config-file") ? "etcd.service" : flavor + ".service";
+        return flavor.startsWith("etcd") ? flavor + ".service" : "etcd.service";
     }
 
     @Override

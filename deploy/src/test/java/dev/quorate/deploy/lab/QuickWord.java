@@ -10,7 +10,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 
 /// Somebody who is in the room already, with the word on the tongue: the chat's client takes a second to
@@ -36,16 +35,6 @@ final class QuickWord implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// Says it, and waits for the plan in the thread that it opens; how long that took. What the room has heard
-    /// before comes first.
-    Duration hasThePlan(String word) {
-        var since = System.nanoTime();
-        says(word);
-        var heard = lineWith("{\"heard\":");
-        lineWith("\"kind\":\"plan\"", heard.substring(heard.indexOf(':') + 1, heard.length() - 1));
-        return Duration.ofNanos(System.nanoTime() - since);
     }
 
     private String lineWith(String... signs) {

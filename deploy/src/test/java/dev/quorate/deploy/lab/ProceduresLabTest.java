@@ -1,0 +1,67 @@
+package dev.quorate.deploy.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The three procedures on a cluster with a static list. `deploy/procedures` chooses release, flavor and TLS; a build
+/// takes the newest 3.6 as kubespray installs it.
+@Tag("flavors")
+final class ProceduresLabTest {
+    @AfterAll
+    static void shut() throws InterruptedException {
+        Lab.shut();
+    }
+
+    static Stream<Arguments> installations() {
+        return Stream.of(
+                        System.getProperty("procedures", "3.6.17:kubespray:tls").split(",", -1))
+                .map(one -> Arguments.of((Object[]) one.split(":", -1)));
+    }
+
+    @ParameterizedTest(name = "etcd {0}, {1}, {2}")
+    @MethodSource("installations")
+    void a_member_is_replaced_the_cluster_recovered_and_its_size_changed(
+            String version, String flavor, String transport) throws InterruptedException, IOException {
+        var kind = new Kind(flavor, version.startsWith("3.4.") ? "bookworm" : "trixie", transport.equals("tls"));
+        var passed = new ArrayList<String>();
+        try (var drill = Drill.on(kind, 4, "--spare", "1", "--static", "--etcd", version)) {
+            assertThat(Lab.on(1, "etcd --version").text()).contains(version);
+            var unitFiles = Lab.on(2, "systemctl cat " + kind.unit()).out();
+            Lab.put("story", "written before");
+            losesDisk(2);
+            drill.awaitsLeaderOn(1, 3);
+            drill.does("replace member 10.0.1.2", 1, 3);
+            drill.endsWithVoters(1, 2, 3);
+            passed.add("replace");
+
+            losesDisk(2);
+            losesDisk(3);
+            Lab.hurt(1, "kill");
+            drill.recovers("recover cluster from 10.0.1.1");
+            drill.endsWithVoters(1, 2, 3);
+            passed.add("recover");
+
+            drill.does("add member node4 at 10.0.1.4", 1, 2, 3);
+            drill.does("remove member 10.0.1.1", 2, 3);
+            drill.endsWithVoters(2, 3, 4);
+            assertThat(Lab.get("story")).endsWith("written before");
+            assertThat(Lab.on(2, "systemctl cat " + kind.unit()).out()).isEqualTo(unitFiles);
+            passed.add("change size");
+        } finally {
+            System.out.printf("| %s | %s | %s | %s |%n", version, flavor, transport, String.join(", ", passed));
+        }
+    }
+
+    private static void losesDisk(int host) throws InterruptedException {
+        Lab.hurt(host, "kill");
+        Lab.on(host, "sudo find /var/lib/etcd* -name member -prune -exec rm -r {} +");
+    }
+}
