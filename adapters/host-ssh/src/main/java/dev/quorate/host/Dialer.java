@@ -8,7 +8,6 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -79,8 +78,9 @@ final class Dialer {
     /// `dialing` gets the client before it connects, so that a caller who has no more time can close it.
     Dialed dial(Address host, Deadline deadline, Consumer<SSHClient> dialing) {
         PinnedKeys pinned;
-        try (var file = Files.newBufferedReader(settings.knownHosts(), StandardCharsets.UTF_8)) {
-            pinned = new PinnedKeys(file, config.getLoggerFactory());
+        try {
+            pinned = new PinnedKeys(
+                    Files.readString(settings.knownHosts()).replace("\ufeff", ""), config.getLoggerFactory());
         } catch (IOException | RuntimeException e) {
             return closed(
                     Obstacle.HOST_KEY,

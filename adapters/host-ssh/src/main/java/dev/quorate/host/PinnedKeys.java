@@ -2,7 +2,7 @@ package dev.quorate.host;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
@@ -10,6 +10,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.KeyType;
@@ -25,11 +27,16 @@ final class PinnedKeys extends OpenSSHKnownHosts {
     /// An RSA key signs with SHA-2 since OpenSSH 8.8. known_hosts names the key, the protocol the signature.
     private static final List<String> RSA_SIGNATURES = List.of("rsa-sha2-512", "rsa-sha2-256");
 
+    private static final Pattern ENTRY =
+            Pattern.compile("|#.*|(?:@\\S++\\s++)?\\S++\\s++(?:ssh|ecdsa|sk)-\\S++\\s++[A-Za-z0-9+/=]++(?:\\s.*)?");
+
+    private final List<String> lines;
     private final List<Revoked> revoked;
     private volatile Optional<Objection> objection = Optional.empty();
 
-    PinnedKeys(Reader knownHosts, LoggerFactory logs) throws IOException {
-        super(knownHosts, logs);
+    PinnedKeys(String knownHosts, LoggerFactory logs) throws IOException {
+        super(new StringReader(knownHosts), logs);
+        lines = knownHosts.lines().map(String::strip).toList();
         revoked = entries().stream().flatMap(Revoked::of).toList();
         // A revoked key says nothing about which key the host should show.
         entries().removeIf(entry -> Revoked.of(entry).findAny().isPresent());
@@ -72,7 +79,7 @@ final class PinnedKeys extends OpenSSHKnownHosts {
             return hostKeyChangedAction(host, key);
         }
         objection = Optional.of(new Objection(
-                "its host key is not pinned: it shows " + described(key),
+                "its host key is not pinned: it shows " + described(key) + firstBadLine(),
                 "Compare the fingerprint on the host's own console (ssh-keygen -lf of its host key) and add the key to"
                         + " the known-hosts file."));
         return false;
@@ -85,6 +92,15 @@ final class PinnedKeys extends OpenSSHKnownHosts {
                 "Do not go on before you know why: the host was reinstalled, or something answers in its place. If it"
                         + " was reinstalled, replace its line in the known-hosts file."));
         return false;
+    }
+
+    /// A mailer wraps long lines, and the line of a `.pub` file lacks the host.
+    private String firstBadLine() {
+        return IntStream.range(0, lines.size())
+                .filter(at -> !ENTRY.matcher(lines.get(at)).matches())
+                .mapToObj(at -> "; line " + (at + 1) + " of the known-hosts file is not HOST TYPE KEY on one line")
+                .findFirst()
+                .orElse("");
     }
 
     private static boolean isAbout(KnownHostEntry entry, String host) {

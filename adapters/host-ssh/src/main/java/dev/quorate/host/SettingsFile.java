@@ -6,7 +6,7 @@ import java.util.Map;
 /// An `EnvironmentFile=` as systemd reads it (systemd's src/basic/env-file.c): not a shell script. Comments
 /// begin a line with `#` or `;`, double quotes know a few escapes, single quotes none, a backslash at a
 /// line's end joins lines.
-final class SettingsFile {
+public final class SettingsFile {
     private static final String ESCAPED_IN_QUOTES = "\"\\`$";
 
     private final String text;
@@ -17,7 +17,7 @@ final class SettingsFile {
         this.text = text;
     }
 
-    static Map<String, String> read(String text) {
+    public static Map<String, String> read(String text) {
         var file = new SettingsFile(text.replace("\r\n", "\n"));
         while (file.at < file.text.length()) {
             file.line();

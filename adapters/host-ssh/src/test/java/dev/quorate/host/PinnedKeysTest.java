@@ -67,6 +67,26 @@ final class PinnedKeysTest {
     }
 
     @Test
+    void a_byte_order_mark_is_no_part_of_the_first_host() throws IOException {
+        pin("\ufeff" + line(RSA) + "\r");
+        assertThat(look()).isInstanceOf(HostView.Reached.class);
+    }
+
+    @Test
+    void the_first_line_that_is_no_entry_is_named() throws IOException {
+        for (var text : List.of(
+                "# hosts\n" + key(RSA) + " root@node1",
+                new StringBuilder(line(RSA)).insert(72, "\n").toString())) {
+            clock.pass(Duration.ofMinutes(1));
+            pin(text);
+            assertThat(look())
+                    .isInstanceOfSatisfying(
+                            Unreached.class,
+                            unreached -> assertThat(unreached.why()).contains("line 2 of the known-hosts file"));
+        }
+    }
+
+    @Test
     void a_hashed_name_and_a_pattern_count_as_the_name_does() throws IOException, GeneralSecurityException {
         pin(hashed() + " " + key(RSA));
         assertThat(look()).isInstanceOf(HostView.Reached.class);

@@ -20,6 +20,7 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
         findings.addAll(twoChannels());
         findings.addAll(discovery());
         findings.addAll(forced());
+        unknownState().ifPresent(findings::add);
         if (settings.has("initial-cluster")) {
             findings.addAll(list(InitialCluster.of(settings)));
         }
@@ -76,6 +77,14 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                 .toList();
     }
 
+    private Optional<Finding> unknownState() {
+        return settings.value("initial-cluster-state")
+                .filter(state -> !state.matches("new|existing") && !Settings.isOpen(state))
+                .map(state -> Finding.fail(
+                        unit.label() + ": etcd stops at the state `" + state + "`",
+                        "write " + (state.equalsIgnoreCase("new") ? "new" : "existing") + ", in small letters"));
+    }
+
     private List<Finding> forced() {
         return settings.value("force-new-cluster")
                         .filter(value -> !value.equals("false"))
@@ -94,7 +103,10 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                         unit.label() + ": `" + item + "` in " + settings.written("initial-cluster") + " is no NAME=URL",
                         "write NAME=http://HOST:2380, with the scheme and the port")));
         findings.addAll(name(list));
-        if (settings.value("initial-cluster-state").filter("existing"::equals).isEmpty()) {
+        if (unknownState().isEmpty()
+                && settings.value("initial-cluster-state")
+                        .filter("existing"::equals)
+                        .isEmpty()) {
             findings.add(Finding.warn(
                     unit.label() + ": without "
                             + (settings.flags().values().containsKey("initial-cluster")

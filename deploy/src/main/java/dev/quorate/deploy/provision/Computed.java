@@ -15,7 +15,14 @@ record Computed(SortedMap<String, String> environment, List<List<String>> starts
     static Computed of(HostUnit unit) {
         var computing = new Computing();
         unit.read().forEach(part -> part.text().entries().forEach(computing::take));
-        return computing.done();
+        computing.environment.putAll(unit.variables());
+        var computed = computing.done();
+        return unit.command().isEmpty() ? computed : new Computed(computed.environment, List.of(unit.command()), false);
+    }
+
+    /// systemd ignores a word of `Environment=` that is not.
+    static boolean isAssignment(String word) {
+        return word.matches("(?s)[A-Za-z_]\\w*+=.*");
     }
 
     /// Of a command's first word, what says how to start it and not what.
@@ -45,7 +52,7 @@ record Computed(SortedMap<String, String> environment, List<List<String>> starts
             }
             for (var word : Words.ofAssignments(value).words()) {
                 var equals = word.indexOf('=');
-                if (equals > 0) {
+                if (isAssignment(word)) {
                     Specifiers.resolved(word)
                             .ifPresent(text -> environment.put(text.substring(0, equals), text.substring(equals + 1)));
                 }
@@ -88,7 +95,21 @@ record Computed(SortedMap<String, String> environment, List<List<String>> starts
                 return Optional.empty();
             }
             arguments.set(0, program(arguments.getFirst()));
-            return Optional.of(arguments);
+            return Optional.of(withoutShell(arguments));
+        }
+
+        /// Of `sh -c "... etcd FLAGS"`, etcd and its flags.
+        private List<String> withoutShell(List<String> arguments) {
+            if (arguments.size() < 3
+                    || !arguments.getFirst().matches("(.*/)?(ba|da)?sh")
+                    || !arguments.get(1).matches("-[a-z]*c")) {
+                return arguments;
+            }
+            var inner = Words.ofCommand(arguments.get(2)).words().stream()
+                    .dropWhile(word -> !word.matches("([^=]*/)?etcd2?"))
+                    .flatMap(word -> expanded(word).stream())
+                    .toList();
+            return inner.isEmpty() ? arguments : inner;
         }
 
         /// A variable that is a word of its own becomes as many words as it has.

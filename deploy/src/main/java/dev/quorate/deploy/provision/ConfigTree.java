@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/// The units of etcd in a Container Linux Config, an Ignition or a Butane configuration: what stands under
-/// `systemd`, and the drop-in that `etcd:` compiles to. Files under `storage` are not looked into.
+/// The units of etcd in a cloud-config, a Container Linux Config, an Ignition or a Butane configuration: what stands
+/// under `systemd`, and the drop-in that `etcd:` compiles to. Files that it writes count too.
 record ConfigTree(String label, JsonNode root) {
     /// Of the transpiler's section for etcd 3.1, without those of etcd 2 (its `config/types/etcd.go`).
     private static final Set<String> KEYS = Set.of(
@@ -75,7 +76,22 @@ record ConfigTree(String label, JsonNode root) {
                             section.dropIn().contents()));
             findings.addAll(unknownKeys());
         });
-        for (var unit : root.path("systemd").path("units")) {
+        cloudConfig().ifPresent(text -> add(parts, "etcd2.service", part("etcd2.service", "20-cloudinit.conf", text)));
+        var environmentFiles = new ArrayList<EnvironmentFile>();
+        for (var file : StoredFile.in(root)) {
+            if (file.text().isEmpty() && file.path().contains("etcd")) {
+                findings.add(Finding.warn(
+                        label + ": " + file.path() + " is fetched or packed, and was not checked",
+                        "if it has settings, name the file itself too"));
+            }
+            file.text()
+                    .ifPresent(text -> file.unit().ifPresent(unit -> add(parts, unit, part(unit, file.name(), text))));
+            file.text()
+                    .filter(text -> !text.startsWith("#!") && EnvironmentFile.isOne(text))
+                    .ifPresent(text ->
+                            environmentFiles.add(new EnvironmentFile(label + ", " + file.path(), file.name(), text)));
+        }
+        for (var unit : either(root, "systemd", "coreos").path("units")) {
             var name = unit.path("name").asText();
             if (name.startsWith("etcd")) {
                 parts(unit).forEach(part -> add(parts, name, part));
@@ -84,7 +100,21 @@ record ConfigTree(String label, JsonNode root) {
         var units = parts.entrySet().stream()
                 .map(entry -> new HostUnit(label + ", " + entry.getKey(), entry.getKey(), entry.getValue()))
                 .toList();
-        return new Read(units, findings);
+        return new Read(units, environmentFiles, findings);
+    }
+
+    /// The drop-in that coreos-cloudinit makes of `coreos: etcd2:`.
+    private Optional<String> cloudConfig() {
+        return Optional.of(root.path("coreos").path("etcd2"))
+                .filter(JsonNode::isObject)
+                .map(section -> section.propertyStream()
+                        .map(key -> "Environment=\"" + Settings.variable(key.getKey()) + "="
+                                + key.getValue().asText() + "\"")
+                        .collect(Collectors.joining("\n", "[Service]\n", "\n")));
+    }
+
+    private static JsonNode either(JsonNode node, String key, String inCloudConfig) {
+        return node.path(node.has(key) ? key : inCloudConfig);
     }
 
     private static void add(Map<String, List<Part>> parts, String unit, Part part) {
@@ -94,12 +124,14 @@ record ConfigTree(String label, JsonNode root) {
     private List<Part> parts(JsonNode unit) {
         var name = unit.path("name").asText();
         var parts = new ArrayList<Part>();
-        if (!unit.path("contents").asText("").isEmpty()) {
-            parts.add(part(name, name, unit.path("contents").asText()));
+        if (!either(unit, "contents", "content").asText("").isEmpty()) {
+            parts.add(part(name, name, either(unit, "contents", "content").asText()));
         }
-        for (var dropIn : unit.path("dropins")) {
+        for (var dropIn : either(unit, "dropins", "drop-ins")) {
             parts.add(part(
-                    name, dropIn.path("name").asText(), dropIn.path("contents").asText()));
+                    name,
+                    dropIn.path("name").asText(),
+                    either(dropIn, "contents", "content").asText()));
         }
         return parts;
     }

@@ -19,15 +19,46 @@ public record FileCheck(List<LiveCluster> clusters) {
     public List<Finding> findings(List<Path> files) {
         var findings = new ArrayList<Finding>();
         var dropIns = new LinkedHashMap<String, List<HostUnit>>();
+        var environmentFiles = new ArrayList<EnvironmentFile>();
         for (var file : files) {
             var read = new HostFile(file).read();
             findings.addAll(read.findings());
+            environmentFiles.addAll(read.environmentFiles());
             read.units()
                     .forEach(unit -> dropIns.computeIfAbsent(key(unit), _ -> new ArrayList<>())
                             .add(unit));
         }
-        dropIns.values().forEach(units -> findings.addAll(of(merged(units))));
+        var units = dropIns.values().stream().map(FileCheck::merged).toList();
+        for (var unit : units) {
+            findings.addAll(notGiven(unit, environmentFiles));
+            findings.addAll(of(unit.with(environmentFiles.stream()
+                    .filter(file -> isPartOf(file, unit, environmentFiles))
+                    .toList())));
+        }
+        for (var file : environmentFiles) {
+            findings.addAll(file.findings());
+            if (units.stream().noneMatch(unit -> isPartOf(file, unit, environmentFiles))) {
+                findings.addAll(of(HostUnit.of(file.label(), file.variables(), List.of())));
+            }
+        }
         return findings;
+    }
+
+    /// Several files of one name are those of several hosts, and each is judged alone.
+    private static boolean isPartOf(EnvironmentFile file, HostUnit unit, List<EnvironmentFile> all) {
+        return unit.environmentFiles().stream().anyMatch(file::isNamedBy)
+                && all.stream()
+                                .filter(other -> other.name().equals(file.name()))
+                                .count()
+                        == 1;
+    }
+
+    private static List<Finding> notGiven(HostUnit unit, List<EnvironmentFile> given) {
+        return unit.environmentFiles().stream()
+                .filter(path -> given.stream().noneMatch(file -> file.isNamedBy(path)))
+                .map(path -> Finding.warn(
+                        unit.label() + ": its settings in " + path + " were not checked", "name that file too"))
+                .toList();
     }
 
     /// Units of whole configurations stand alone; single files belong to the unit of their folder.
@@ -57,6 +88,7 @@ public record FileCheck(List<LiveCluster> clusters) {
         findings.addAll(new CommandFindings(unit, computed).list());
         findings.addAll(new BootstrapFindings(unit, settings).list());
         findings.addAll(new ValueFindings(unit, settings).list());
+        findings.addAll(new UrlFindings(unit, settings).list());
         settings.version()
                 .or(() -> cluster(settings).flatMap(LiveCluster::version))
                 .ifPresent(version -> findings.addAll(new VersionFindings(unit, settings, version).list()));

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.yaml.SavedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// One file of a host, told apart by what is in it: JSON begins with a brace, a unit file with a section or an
 /// assignment, and anything else is YAML. At most 1 MiB.
@@ -31,7 +33,12 @@ record HostFile(Path path) {
 
     Read read() {
         try {
-            return Files.isRegularFile(path) ? of(text()) : unreadable("there is no such file", "name a file");
+            if (Files.isRegularFile(path) && Files.size(path) > LARGEST) {
+                return unreadable("is larger than 1 MiB", "name a file that sets up etcd");
+            }
+            return Files.isRegularFile(path)
+                    ? of(SavedText.withoutByteOrderMark(text()))
+                    : unreadable("there is no such file", "name a file");
         } catch (CharacterCodingException e) {
             return unreadable("is not UTF-8 text", "name a Container Linux Config, an Ignition file or a drop-in");
         } catch (IOException e) {
@@ -40,6 +47,14 @@ record HostFile(Path path) {
     }
 
     private Read of(String text) throws IOException {
+        var pasted = SavedText.pasted(text);
+        if (pasted.isPresent()) {
+            return flawed(pasted.get());
+        }
+        if (EnvironmentFile.isOne(text)) {
+            var file = new EnvironmentFile(path.toString(), String.valueOf(path.getFileName()), text);
+            return new Read(List.of(), List.of(file), List.of(Finding.ok(path + ": environment file")));
+        }
         var first = text.lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith(";"))
@@ -54,8 +69,14 @@ record HostFile(Path path) {
     private Read tree(ObjectMapper mapper, String kind, String text) throws IOException {
         try {
             var root = mapper.readTree(text);
-            return known(root, kind) ? summed(new ConfigTree(path.toString(), root).read(), kind(root)) : strange();
+            return known(root, kind)
+                    ? summed(new ConfigTree(path.toString(), root).read(), kind(root))
+                    : new OtherForms(path.toString()).in(root).orElseGet(this::strange);
         } catch (JacksonException e) {
+            var tab = SavedText.tab(text).filter(_ -> kind.equals("YAML"));
+            if (tab.isPresent()) {
+                return flawed(tab.get());
+            }
             var where = e.getLocation();
             return unreadable(
                     "is not " + kind + (where == null ? "" : " from line " + where.getLineNr() + " on"),
@@ -64,17 +85,22 @@ record HostFile(Path path) {
     }
 
     private static boolean known(JsonNode root, String kind) {
-        return root.has("ignition") || (kind.equals("YAML") && (root.has("etcd") || root.has("systemd")));
+        return root.has("ignition")
+                || (kind.equals("YAML")
+                        && Stream.of("etcd", "systemd", "storage", "coreos").anyMatch(root::has));
     }
 
     private static String kind(JsonNode root) {
         return root.has("ignition")
                 ? "Ignition " + root.path("ignition").path("version").asText("without a version")
-                : root.has("variant") ? "Butane" : "Container Linux Config";
+                : root.has("variant") ? "Butane" : root.has("coreos") ? "cloud-config" : "Container Linux Config";
     }
 
     private Read summed(Read read, String kind) {
-        var units = read.units().stream().map(HostUnit::name).toList();
+        var units = Stream.concat(
+                        read.units().stream().map(HostUnit::name),
+                        read.environmentFiles().stream().map(EnvironmentFile::name))
+                .toList();
         var findings = new ArrayList<Finding>();
         findings.add(
                 units.isEmpty()
@@ -82,12 +108,15 @@ record HostFile(Path path) {
                                 path + ": " + kind + ", and no unit of etcd in it", "name the file that sets up etcd")
                         : Finding.ok(path + ": " + kind + " with " + String.join(", ", units)));
         findings.addAll(read.findings());
-        return new Read(read.units(), findings);
+        return new Read(read.units(), read.environmentFiles(), findings);
     }
 
     private Read unit(String text) {
         var name = String.valueOf(path.getFileName());
         var part = new Part(path.toString(), name, place(), UnitText.read(text));
+        if (part.text().entries().stream().anyMatch(entry -> entry.section().equals("Container"))) {
+            return new OtherForms(path.toString()).quadlet(part.text());
+        }
         var unit = new HostUnit(path.toString(), unitName(name), List.of(part));
         return new Read(List.of(unit), List.of(Finding.ok(path + ": " + (part.isDropIn() ? "drop-in" : "unit file"))));
     }
@@ -123,10 +152,15 @@ record HostFile(Path path) {
         }
     }
 
+    private Read flawed(SavedText.Flaw flaw) {
+        return Read.nothing(Finding.fail(path + ":" + flaw.line() + ": " + flaw.what(), flaw.instead()));
+    }
+
     private Read strange() {
         return unreadable(
-                "is neither a Container Linux Config nor Ignition nor a drop-in",
-                "name a file with etcd: or systemd:, with \"ignition\", or with [Service]");
+                "has no settings of etcd in a form that I know",
+                "name a unit, a drop-in, an environment file, etcd's own configuration, a static pod, a quadlet, or a"
+                        + " cloud-config, Container Linux Config, Butane or Ignition file");
     }
 
     private Read unreadable(String what, String instead) {

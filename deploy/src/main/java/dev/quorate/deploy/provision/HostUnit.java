@@ -1,19 +1,59 @@
 package dev.quorate.deploy.provision;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A unit as far as the files tell: its own file where it is among them, then its drop-ins by file name.
 ///
 /// - `label`: how findings about all of it call it
-record HostUnit(String label, String name, List<Part> parts) {
+/// - `variables`: what comes from elsewhere than its parts, and beats their `Environment=`
+/// - `command`: where something else than `ExecStart=` starts etcd
+record HostUnit(String label, String name, List<Part> parts, Map<String, String> variables, List<String> command) {
+    HostUnit(String label, String name, List<Part> parts) {
+        this(label, name, parts, Map.of(), List.of());
+    }
+
     HostUnit {
         parts = parts.stream()
                 .sorted(Comparator.comparing(Part::isDropIn)
                         .thenComparing(Part::name)
                         .thenComparing(Part::place))
                 .toList();
+    }
+
+    /// Settings that come without files of a unit.
+    static HostUnit of(String label, Map<String, String> variables, List<String> command) {
+        return new HostUnit(label, label, List.of(), variables, command);
+    }
+
+    /// The paths after `EnvironmentFile=`, in systemd's order.
+    List<String> environmentFiles() {
+        var paths = new ArrayList<String>();
+        for (var entry : read().stream()
+                .flatMap(part -> part.text().all("EnvironmentFile").stream())
+                .toList()) {
+            if (entry.value().isEmpty()) {
+                paths.clear();
+            } else {
+                paths.add(entry.value().replaceFirst("^-", ""));
+            }
+        }
+        return paths;
+    }
+
+    /// With the variables of those files that it names.
+    HostUnit with(List<EnvironmentFile> files) {
+        var all = new HashMap<>(variables);
+        environmentFiles()
+                .forEach(path -> files.stream()
+                        .filter(file -> file.isNamedBy(path))
+                        .findFirst()
+                        .ifPresent(file -> all.putAll(file.variables())));
+        return new HostUnit(label, name, parts, all, command);
     }
 
     boolean isWhole() {

@@ -4,9 +4,14 @@ import dev.quorate.deploy.check.Finding;
 import java.util.List;
 
 /// What came of reading a file: the units in it, and what is to be said of the file itself.
-record Read(List<HostUnit> units, List<Finding> findings) {
+record Read(List<HostUnit> units, List<EnvironmentFile> environmentFiles, List<Finding> findings) {
+    Read(List<HostUnit> units, List<Finding> findings) {
+        this(units, List.of(), findings);
+    }
+
     Read {
         units = List.copyOf(units);
+        environmentFiles = List.copyOf(environmentFiles);
         findings = List.copyOf(findings);
     }
 

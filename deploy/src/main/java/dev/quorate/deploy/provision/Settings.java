@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 ///
 /// - `program`: what ExecStart runs, if the files say
 record Settings(Optional<String> program, Flags flags, SortedMap<String, String> variables) {
-    private static final Pattern OPEN = Pattern.compile("<[^<>]+>|\\$\\{?[A-Za-z_]");
+    private static final Pattern OPEN =
+            Pattern.compile("<[^<>]+>|\\{(?:(?:PRIVATE|PUBLIC)_IPV[46]|HOSTNAME)}|\\$\\{?[A-Za-z_]");
 
     static Settings of(Computed computed) {
         var start = computed.starts().isEmpty()

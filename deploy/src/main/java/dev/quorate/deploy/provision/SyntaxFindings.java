@@ -41,6 +41,12 @@ record SyntaxFindings(Part part) {
         return switch (entry.key()) {
             case "Environment" -> environment(where, entry.value());
             case "ExecStart", "ExecStartPre", "ExecStartPost" -> command(where, entry);
+            case "WorkingDirectory" ->
+                entry.value().matches("(-?[/~%].*)?")
+                        ? List.of()
+                        : List.of(Finding.fail(
+                                where + ": WorkingDirectory is a relative path, so systemd does not load the unit",
+                                "begin it with /"));
             default -> List.of();
         };
     }
@@ -53,6 +59,13 @@ record SyntaxFindings(Part part) {
     }
 
     private static List<Finding> environment(String where, String value) {
+        if (ValueFindings.hasCurlyQuotes(value)) {
+            return List.of(Finding.fail(
+                    where
+                            + ": curly quotes are no quotes to systemd, which drops the assignments or hands the"
+                            + " quotes on",
+                    "write straight ones: \""));
+        }
         var split = Words.ofAssignments(value);
         var findings = new ArrayList<Finding>();
         if (value.isEmpty()) {
@@ -72,10 +85,11 @@ record SyntaxFindings(Part part) {
     }
 
     private static List<Finding> assignment(String where, String word) {
-        if (word.indexOf('=') <= 0) {
+        if (!Computed.isAssignment(word)) {
             return List.of(Finding.fail(
                     where + ": `" + word + "` is no NAME=VALUE, so systemd ignores it",
-                    "write Environment=\"NAME=VALUE\", with the quotes where a blank is in the value"));
+                    "write Environment=\"NAME=VALUE\", with no blank around the = and with the quotes where a"
+                            + " blank is in the value"));
         }
         return percent(where, word);
     }

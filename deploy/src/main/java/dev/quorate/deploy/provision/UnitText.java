@@ -28,7 +28,12 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
 
     static UnitText read(String text) {
         var reading = new Reading();
-        text.lines().forEach(reading::line);
+        var lines = text.lines().toList();
+        for (var at = 0; at < lines.size(); at++) {
+            reading.line(
+                    lines.get(at),
+                    at + 1 < lines.size() && lines.get(at + 1).stripLeading().startsWith("--"));
+        }
         reading.end();
         return new UnitText(reading.entries, reading.faults);
     }
@@ -42,10 +47,11 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
         private String section = "";
         private boolean continues;
         private boolean outside;
+        private boolean flagsCutOff;
         private int line;
         private int begin;
 
-        void line(String raw) {
+        void line(String raw, boolean beforeFlag) {
             line++;
             var text = raw.stripLeading();
             if (text.startsWith("#") || text.startsWith(";")) {
@@ -56,12 +62,27 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
             }
             if (BLANK_BEHIND_BACKSLASH.matcher(raw).matches()) {
                 fault(line, "a blank after the backslash, so the line ends there", "remove the blank");
+            } else if (beforeFlag && !endsInBackslash(text) && (continues || text.startsWith("Exec"))) {
+                text = asMeant(text);
             }
             continues = endsInBackslash(text);
             joined.append(continues ? text.substring(0, text.length() - 1) + " " : text);
             if (!continues) {
                 end();
             }
+        }
+
+        /// Names the cause once and reads on as if the line went on, so that its consequences do not bury it.
+        private String asMeant(String text) {
+            if (!flagsCutOff) {
+                fault(
+                        line,
+                        (text.endsWith("\\") ? "two backslashes" : "no backslash")
+                                + " at the end, so the line ends there and etcd gets none of the flags below",
+                        "end each line but the last with one backslash");
+            }
+            flagsCutOff = true;
+            return (text.endsWith("\\") ? text.substring(0, text.length() - 2) : text) + " \\";
         }
 
         void end() {
@@ -92,7 +113,10 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
 
         private void assignment(String text) {
             var equals = text.indexOf('=');
-            if (equals < 0) {
+            var key = text.split("[:=]", 2)[0];
+            if (text.startsWith(key + ":") && ServiceKeys.knows(key)) {
+                fault(begin, "a colon after " + key + ", so systemd ignores the line", "write " + key + "=");
+            } else if (equals < 0) {
                 fault(begin, "no `=` in `" + text + "`, so systemd ignores it", "write KEY=VALUE");
             } else if (section.isEmpty()) {
                 outsideOfSection();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// Whether the values fit: no quotes that reach etcd, nothing left to fill in, one scheme where one is needed.
 record ValueFindings(HostUnit unit, Settings settings) {
-    private static final List<String> URLS =
+    static final List<String> URLS =
             List.of("listen-peer-urls", "listen-client-urls", "initial-advertise-peer-urls", "advertise-client-urls");
     private static final Pattern PLACEHOLDER = Pattern.compile("<[^<>%]+>");
 
@@ -43,8 +43,7 @@ record ValueFindings(HostUnit unit, Settings settings) {
 
     private List<Finding> quotes() {
         return values().entrySet().stream()
-                .filter(entry ->
-                        entry.getValue().contains("\"") || entry.getValue().contains("'"))
+                .filter(entry -> hasQuotes(entry.getValue()))
                 .map(entry -> Finding.fail(
                         unit.label() + ": the value of " + entry.getKey() + " has quotes in it, which reach etcd: "
                                 + entry.getValue(),
@@ -76,7 +75,11 @@ record ValueFindings(HostUnit unit, Settings settings) {
     }
 
     private static boolean hasQuotes(String item) {
-        return item.contains("\"") || item.contains("'");
+        return item.contains("\"") || item.contains("'") || hasCurlyQuotes(item);
+    }
+
+    static boolean hasCurlyQuotes(String text) {
+        return text.chars().anyMatch(c -> "“”„‘’".indexOf(c) >= 0);
     }
 
     private List<Finding> schemes(String listen, String advertise) {

@@ -21,7 +21,7 @@ public record Spot(Path file, String way, int line, Node node) {
 
     /// The whole of a YAML text.
     public static Spot root(Path file, String text) {
-        return new Spot(file, "", 1, YamlText.read(file.toString(), text));
+        return new Spot(file, "", 1, YamlText.read(file.toString(), SavedText.withoutByteOrderMark(text)));
     }
 
     /// `what` ends in what to write instead.
@@ -126,6 +126,9 @@ public record Spot(Path file, String way, int line, Node node) {
     }
 
     public Path path(String text, String example) {
+        if (text.startsWith("~/")) {
+            throw wrong("~ means another folder for each user who reads this file; write the whole path");
+        }
         try {
             var folder = file.toAbsolutePath().getParent();
             return (folder == null ? Path.of(text) : folder.resolve(text)).normalize();

@@ -24,6 +24,9 @@ final class YamlText {
     /// `name` is the file as complaints call it.
     static Node read(String name, String text) {
         refuseControlCharacters(name, text);
+        SavedText.pasted(text).ifPresent(flaw -> {
+            throw new Complaint(name + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
+        });
         try {
             return new YamlText(name, text).document();
         } catch (JacksonException malformed) {

@@ -214,12 +214,14 @@ final class FileCheckTest {
                 .containsExactly(
                         "fail  a: is not JSON from line 1 on  - check brackets, quotes, indentation and keys that"
                                 + " stand twice",
-                        "fail  b: is neither a Container Linux Config nor Ignition nor a drop-in  - name a file with"
-                                + " etcd: or systemd:, with \"ignition\", or with [Service]",
+                        "fail  b: has no settings of etcd in a form that I know  - name a unit, a drop-in, an"
+                                + " environment file, etcd's own configuration, a static pod, a quadlet, or a"
+                                + " cloud-config, Container Linux Config, Butane or Ignition file",
                         "fail  c: is not YAML from line 1 on  - check brackets, quotes, indentation and keys that"
                                 + " stand twice",
-                        "fail  d: is neither a Container Linux Config nor Ignition nor a drop-in  - name a file with"
-                                + " etcd: or systemd:, with \"ignition\", or with [Service]",
+                        "fail  d: has no settings of etcd in a form that I know  - name a unit, a drop-in, an"
+                                + " environment file, etcd's own configuration, a static pod, a quadlet, or a"
+                                + " cloud-config, Container Linux Config, Butane or Ignition file",
                         "fail  e: there is no such file  - name a file");
     }
 

@@ -1,0 +1,45 @@
+package dev.quorate.deploy.provision;
+
+import dev.quorate.deploy.check.Finding;
+import dev.quorate.host.SettingsFile;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// A file of variables that a unit names in `EnvironmentFile=`. systemd skips its lines without `=`, such as
+/// `[member]`.
+///
+/// - `label`: how findings call it
+/// - `name`: without its folder
+record EnvironmentFile(String label, String name, String text) {
+    private static final Pattern VARIABLE = Pattern.compile("(?m)^[# \\t]*+(?:export )?ETCD_\\w++ *+=");
+    private static final Pattern OF_UNIT =
+            Pattern.compile("(?mi)^[ \\t]*+(?:\\[(?:Service|Unit|Container)]|Environment=|ExecStart=)");
+    private static final Pattern OF_YAML = Pattern.compile("(?m)^(?:[\\w-]++:|\\{)");
+
+    static boolean isOne(String text) {
+        return VARIABLE.matcher(text).find()
+                && !OF_UNIT.matcher(text).find()
+                && !OF_YAML.matcher(text).find();
+    }
+
+    /// Files are checked away from their host, so the name has to do.
+    boolean isNamedBy(String path) {
+        return path.endsWith("/" + name);
+    }
+
+    Map<String, String> variables() {
+        return SettingsFile.read(text);
+    }
+
+    List<Finding> findings() {
+        var lines = text.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(at -> lines.get(at).strip().startsWith("export "))
+                .mapToObj(at -> Finding.fail(
+                        label + ":" + (at + 1) + ": systemd is no shell and ignores a line with `export`",
+                        "write NAME=VALUE alone"))
+                .toList();
+    }
+}

@@ -1,0 +1,41 @@
+package dev.quorate.deploy.yaml;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// What editors, wikis and chats do to a file on its way here.
+public final class SavedText {
+    private static final Pattern FENCE = Pattern.compile("(?m)^```[\\w-]*+[ \\t]*+$");
+    private static final Pattern TAB = Pattern.compile("^ *+\\t\\s*+[^#]");
+    private static final Pattern NO_BREAK = Pattern.compile("^[ -]*+(?:[\\w.\"-]++: *+)?[\\u00a0\\u202f]");
+
+    private SavedText() {}
+
+    /// `instead` says what to write.
+    public record Flaw(int line, String what, String instead) {}
+
+    public static String withoutByteOrderMark(String text) {
+        return text.startsWith("\ufeff") ? text.substring(1) : text;
+    }
+
+    /// A fence of Markdown, or a no-break space where YAML needs a blank. Either may parse, and then means something
+    /// else.
+    public static Optional<Flaw> pasted(String text) {
+        return first(text, FENCE, "a fence of Markdown", "remove the lines that begin with ```")
+                .or(() -> first(text, NO_BREAK, "a no-break space, as copied from a web page", "write a plain blank"));
+    }
+
+    /// For a text that did not parse as YAML.
+    public static Optional<Flaw> tab(String text) {
+        return first(text, TAB, "a tab in the indentation", "indent with blanks");
+    }
+
+    private static Optional<Flaw> first(String text, Pattern flaw, String what, String instead) {
+        var lines = text.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(at -> flaw.matcher(lines.get(at)).find())
+                .mapToObj(at -> new Flaw(at + 1, what, instead))
+                .findFirst();
+    }
+}
