@@ -79,9 +79,10 @@ public sealed interface DataComparison {
             return furthest()
                     .filter(most -> odd.contains(most.members().getFirst()))
                     .map(most -> "First save what only " + most.where()
-                            + " has, for clients may have been told that it is safe: read its newest keys (`etcdctl get"
-                            + " \"\" --prefix --consistency=s --sort-by=MODIFY --order=DESCEND --limit=100` at its"
-                            + " endpoint) and write again what is missing. Then ask " + cure)
+                            + " has, for clients may have been told that it is safe: `etcdctl snapshot save` at its"
+                            + " endpoint. To go on from its data, stop etcd there and ask `recover cluster from "
+                            + most.members().getFirst().where()
+                            + "`. Replace it only if you know that the majority is right.")
                     .orElse("Ask " + cure);
         }
 

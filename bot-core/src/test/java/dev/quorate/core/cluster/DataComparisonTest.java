@@ -64,7 +64,7 @@ class DataComparisonTest {
                                     + " 10.0.1.1 at revision 42; 10.0.1.1 has more");
                     assertThat(different.instead())
                             .startsWith("First save what only 10.0.1.1 has")
-                            .contains("Then ask `replace member 10.0.1.1`");
+                            .contains("stop etcd there and ask `recover cluster from 10.0.1.1`");
                 });
     }
 
