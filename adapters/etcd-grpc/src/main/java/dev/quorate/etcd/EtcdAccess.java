@@ -11,7 +11,7 @@ public record EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshot
     /// PEM files. They are read again when they change, so a renewed certificate needs no restart.
     public record Tls(Path ca, Optional<ClientCertificate> client) {}
 
-    /// What we show to a member that asks who we are; the key is PKCS#8.
+    /// What we show to a member that asks who we are.
     public record ClientCertificate(Path certificate, Path key) {}
 
     /// A user of etcd with the role `root`. The password is asked for at each login and kept nowhere.

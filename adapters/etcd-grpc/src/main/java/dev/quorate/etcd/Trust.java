@@ -9,10 +9,10 @@ import java.io.Serial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// Whom we trust and what we show. The context is kept, so that sessions resume, until one of its files
@@ -72,14 +72,15 @@ final class Trust {
     private SslContext load() {
         try {
             var builder = SslContextBuilder.forClient();
-            tls.ifPresent(paths -> {
-                builder.trustManager(paths.ca().toFile());
-                paths.client()
-                        .ifPresent(client -> builder.keyManager(
-                                client.certificate().toFile(), client.key().toFile()));
-            });
+            tls.ifPresent(paths -> builder.trustManager(paths.ca().toFile()));
+            var client = tls.flatMap(EtcdAccess.Tls::client);
+            if (client.isPresent()) {
+                try (var certificate = Files.newInputStream(client.get().certificate())) {
+                    builder.keyManager(certificate, PrivateKeyFile.read(client.get()));
+                }
+            }
             return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
-        } catch (SSLException | IllegalArgumentException e) {
+        } catch (IOException | CertificateException | IllegalArgumentException e) {
             throw new Unusable("I cannot use what is in " + words(files()) + " as PEM certificates and key", e);
         }
     }

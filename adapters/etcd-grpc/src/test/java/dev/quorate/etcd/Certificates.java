@@ -37,6 +37,20 @@ final class Certificates {
         return this;
     }
 
+    /// The same with a key of this algorithm in OpenSSL's traditional form, as kubeadm and cfssl write it.
+    Certificates signTraditional(String name, String algorithm) {
+        var key = key(name).toString();
+        run(
+                algorithm.equals("RSA")
+                        ? List.of("openssl", "genrsa", "-traditional", "-out", key, "2048")
+                        : List.of("openssl", "ecparam", "-genkey", "-name", "prime256v1", "-out", key));
+        var command = new ArrayList<>(List.of("openssl", "req", "-x509", "-key", key, "-subj", "/CN=" + name));
+        command.addAll(List.of("-CA", ca().toString(), "-CAkey", key("ca").toString()));
+        command.addAll(List.of("-out", certificate(name).toString()));
+        run(command);
+        return this;
+    }
+
     private void openssl(String name, List<String> subject) {
         openssl(name, subject, List.of());
     }
@@ -48,6 +62,10 @@ final class Certificates {
                 "-keyout", key(name).toString(), "-out", certificate(name).toString()));
         command.addAll(subject);
         command.addAll(issuer);
+        run(command);
+    }
+
+    private void run(List<String> command) {
         try {
             var log = directory.resolve("openssl.log");
             var process = new ProcessBuilder(command)
@@ -58,7 +76,7 @@ final class Certificates {
                 throw new IllegalStateException(command + ": " + Files.readString(log));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("These specs make certificates with openssl 3: install it.", e);
+            throw new UncheckedIOException("These tests make certificates with openssl 3: install it.", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

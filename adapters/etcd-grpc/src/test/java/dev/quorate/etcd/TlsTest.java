@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A member that wants TLS and our certificate, and everything that can be wrong about it.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -48,6 +50,17 @@ final class TlsTest {
     @AfterAll
     void end() {
         cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "EC"})
+    void a_key_is_taken_as_kubeadm_and_cfssl_write_it(String algorithm) {
+        var key = ours.signTraditional(algorithm, algorithm).key(algorithm);
+        assertThat(key).content().contains("BEGIN " + algorithm + " PRIVATE KEY");
+        var client = new EtcdAccess.ClientCertificate(ours.certificate(algorithm), key);
+        try (var etcd = etcd(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.of(client))))) {
+            assertThat(etcd.look(endpoint(), DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        }
     }
 
     @Test
