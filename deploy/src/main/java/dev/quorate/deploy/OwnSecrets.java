@@ -33,7 +33,7 @@ final class OwnSecrets {
         var files = new ArrayList<SecretFile>();
         cluster.auth().ifPresent(login -> files.add(login.password()));
         cluster.tls().flatMap(ClusterSettings.Tls::client).ifPresent(identity -> files.add(identity.key()));
-        files.add(cluster.ssh().key());
+        cluster.ssh().ifPresent(ssh -> files.add(ssh.key()));
         cluster.hosts().values().forEach(ssh -> files.add(ssh.key()));
         return files;
     }

@@ -19,10 +19,13 @@ final class Ways implements AutoCloseable {
         watches = configuration.clusters().stream()
                 .map(cluster -> {
                     var etcd = wiring.etcd(cluster);
-                    var ssh = wiring.hosts(cluster);
+                    var ssh = cluster.ssh().map(login -> wiring.hosts(cluster, login));
                     etcds.add(etcd);
-                    hosts.add(ssh);
-                    return new Watch(cluster.inventory(), new RedactedEtcd(etcd, wiring.redaction()), ssh);
+                    ssh.ifPresent(hosts::add);
+                    return new Watch(
+                            cluster.inventory(),
+                            new RedactedEtcd(etcd, wiring.redaction()),
+                            ssh.isPresent() ? ssh.get() : new NoHosts(clock));
                 })
                 .toList();
     }

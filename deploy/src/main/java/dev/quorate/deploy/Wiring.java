@@ -1,5 +1,6 @@
 package dev.quorate.deploy;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.deploy.config.ClusterSettings;
@@ -14,6 +15,7 @@ import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -36,8 +38,11 @@ record Wiring(Path folder, Clock clock, Redaction redaction) implements Access {
     @Override
     public Access.Ports into(ClusterSettings cluster) {
         var etcd = etcd(cluster);
-        var hosts = hosts(cluster);
-        return new Access.Ports(new RedactedEtcd(etcd, redaction), hosts, List.of(etcd, hosts));
+        var redacted = new RedactedEtcd(etcd, redaction);
+        return cluster.ssh()
+                .map(ssh -> hosts(cluster, ssh))
+                .map(hosts -> new Access.Ports(redacted, hosts, List.of(etcd, hosts)))
+                .orElseGet(() -> new Access.Ports(redacted, new NoHosts(clock), List.of(etcd)));
     }
 
     EtcdByGeneration etcd(ClusterSettings cluster) {
@@ -48,12 +53,19 @@ record Wiring(Path folder, Clock clock, Redaction redaction) implements Access {
         return new EtcdByGeneration(access, clock);
     }
 
-    SshHosts hosts(ClusterSettings cluster) {
-        var ssh = cluster.ssh();
+    SshHosts hosts(ClusterSettings cluster, Ssh ssh) {
+        var clientPorts = new HashMap<Address, Integer>();
+        var inventory = cluster.inventory();
+        inventory
+                .moreHosts()
+                .forEach(host -> inventory.endpointAt(host).ifPresent(url -> clientPorts.put(host, url.port())));
+        inventory.endpoints().forEach(url -> clientPorts.put(url.address(), url.port()));
         var others = cluster.hosts().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> login(entry.getValue())));
         return new SshHosts(
-                new SshSettings(ssh.user(), ssh.key().path(), ssh.knownHosts(), ssh.port(), others), clock, redaction);
+                new SshSettings(ssh.user(), ssh.key().path(), ssh.knownHosts(), ssh.port(), others, clientPorts),
+                clock,
+                redaction);
     }
 
     private static SshSettings.Login login(Ssh ssh) {

@@ -20,7 +20,7 @@ public final class EtcdBinary {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "These specs run a real etcd 3.4 or newer and there is none: run deploy/etcd-binary"
+                        "These tests run a real etcd 3.4 or newer and there is none: run deploy/etcd-binary"
                                 + " once, or install etcd, or set -Dquorate.etcd=/path/to/etcd."));
     }
 
@@ -33,7 +33,7 @@ public final class EtcdBinary {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "These specs run a real etcdctl 3.4 and there is none: run `deploy/etcd-binary etcdctl`"
+                        "These tests run a real etcdctl 3.4 and there is none: run `deploy/etcd-binary etcdctl`"
                                 + " once, or install etcd-client, or set -Dquorate.etcdctl=/path/to/etcdctl."));
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.DataTimes;
+import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView.ConfigFile;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.Facts;
@@ -11,6 +12,7 @@ import dev.quorate.core.cluster.HostView.Unit;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.HostView.WalIdentity;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Version;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -83,6 +86,14 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                 .filter(Words::isPath);
     }
 
+    Optional<String> unitName() {
+        return report.value("unit").filter(Words::isUnit);
+    }
+
+    Set<Integer> clientPorts() {
+        return unit().<Set<Integer>>map(UnitUrls::clientPorts).orElse(Set.of());
+    }
+
     boolean describes(String path) {
         return report.section("directory", path).isPresent();
     }
@@ -125,6 +136,12 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
     private Owner owner() {
         var holders = Holders.read(report.values("holder"));
         var foreign = holders.foreign();
+        // Its files tell a manager whose etcd is down, and which one is behind a kubelet.
+        var installed = report.value("manager")
+                .filter(name -> Distribution.named(name).isPresent() || name.equals(Holders.STATIC_POD));
+        if (installed.isPresent() && (foreign.isPresent() || unit().isEmpty())) {
+            return new Foreign(installed.get());
+        }
         if (foreign.isPresent()) {
             return new Foreign(foreign.get());
         }

@@ -13,6 +13,9 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.redaction.Redaction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,12 +27,17 @@ import org.slf4j.LoggerFactory;
 final class Look {
     private static final Logger LOG = LoggerFactory.getLogger(Look.class);
 
+    private static final int USUAL_PORT = 2379;
+    private static final int MOST_CANDIDATES = 8;
+
+    private final Map<Address, Integer> clientPorts;
     private final Clock clock;
     private final Redaction redaction;
     private final Map<Address, Program> programs = new ConcurrentHashMap<>();
     private final Map<Address, Whole> wholes = new ConcurrentHashMap<>();
 
-    Look(Clock clock, Redaction redaction) {
+    Look(Clock clock, Redaction redaction, Map<Address, Integer> clientPorts) {
+        this.clientPorts = clientPorts;
         this.clock = clock;
         this.redaction = redaction;
     }
@@ -117,17 +125,42 @@ final class Look {
 
     private HostView wholly(
             Address host, Link link, String unit, Optional<String> directory, Deadline deadline, long start) {
-        var view = once(host, link, unit, directory, deadline, start);
+        var view = unit.isEmpty()
+                ? ofThisCluster(host, link, deadline, start)
+                : once(host, link, unit, directory, deadline, start);
         return switch (view) {
             case Seen(var answer, var reading)
             when misses(reading) ->
-                switch (once(host, link, unit, reading.directory(), deadline, start)) {
+                switch (once(host, link, reading.unitName().orElse(unit), reading.directory(), deadline, start)) {
                     case Seen(var second, var whole) -> reached(host, second, whole, start);
                     case Unseen(var why) -> why;
                 };
             case Seen(var answer, var reading) -> reached(host, answer, reading, start);
             case Unseen(var why) -> why;
         };
+    }
+
+    /// The script takes the liveliest unit. While this cluster's etcd is down, that may be the one of another cluster.
+    private Attempt ofThisCluster(Address host, Link link, Deadline deadline, long start) {
+        var first = once(host, link, "", Optional.empty(), deadline, start);
+        if (!(first instanceof Seen(_, var found))
+                || found.clientPorts().isEmpty()
+                || found.clientPorts().contains(port(host))) {
+            return first;
+        }
+        return Arrays.stream(found.report().text("candidates").split("\\s+", -1))
+                .filter(Words::isUnit)
+                .distinct()
+                .limit(MOST_CANDIDATES)
+                .map(unit -> once(host, link, unit, Optional.empty(), deadline, start))
+                .filter(other -> other instanceof Seen(_, var reading)
+                        && reading.clientPorts().contains(port(host)))
+                .findFirst()
+                .orElse(first);
+    }
+
+    private int port(Address host) {
+        return clientPorts.getOrDefault(host, USUAL_PORT);
     }
 
     private sealed interface Attempt {}
@@ -143,13 +176,16 @@ final class Look {
     private Attempt once(
             Address host, Link link, String unit, Optional<String> directory, Deadline deadline, long start) {
         var known = Optional.ofNullable(programs.get(host));
-        var command = Command.of(
-                Script.LOOK,
+        var arguments = new ArrayList<>(List.of(
                 unit,
                 directory.orElse(""),
                 known.map(Program::path).orElse(""),
                 known.map(Program::stamp).orElse(""),
-                "");
+                ""));
+        if (port(host) != USUAL_PORT) {
+            arguments.add(Integer.toString(port(host)));
+        }
+        var command = Command.of(Script.LOOK, arguments.toArray(String[]::new));
         return switch (link.run(command, deadline)) {
             case Answer.NotSent(var obstacle, var why, var instead) ->
                 new Unseen(unreached(host, start, obstacle, why, instead));

@@ -40,7 +40,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
         this.clock = clock;
         this.redaction = redaction;
         this.dialer = new Dialer(settings, clock);
-        this.look = new Look(clock, redaction);
+        this.look = new Look(clock, redaction, settings.clientPorts());
         this.acts = new Acts(redaction);
         this.logs = new Logs(redaction);
     }

@@ -9,9 +9,21 @@ import java.util.Map;
 /// - `privateKey`: an unencrypted OpenSSH key that nobody else can read; a `-cert.pub` beside it is used
 /// - `knownHosts`: the pinned keys of the hosts or of their certificate authority; nothing is ever added to it
 /// - `others`: the hosts that differ from `user` and `port`
-public record SshSettings(String user, Path privateKey, Path knownHosts, int port, Map<Address, Login> others) {
+/// - `clientPorts`: where the cluster's etcd serves on each host, 2379 if not named; tells it from another one there
+public record SshSettings(
+        String user,
+        Path privateKey,
+        Path knownHosts,
+        int port,
+        Map<Address, Login> others,
+        Map<Address, Integer> clientPorts) {
+    public SshSettings(String user, Path privateKey, Path knownHosts, int port, Map<Address, Login> others) {
+        this(user, privateKey, knownHosts, port, others, Map.of());
+    }
+
     public SshSettings {
         others = Map.copyOf(others);
+        clientPorts = Map.copyOf(clientPorts);
     }
 
     /// Who logs in, and at which port.

@@ -1,7 +1,8 @@
-# look.sh UNIT DIRECTORY PROGRAM STAMP ROOTS: everything a plan must know of this host. Changes nothing.
+# look.sh UNIT DIRECTORY PROGRAM STAMP ROOTS [PORT]: everything a plan must know of this host. Changes nothing.
 # An empty argument is "not known yet"; PROGRAM and STAMP name the program whose version the caller remembers. ROOTS are
 # systemd's unit paths: with them the look is brief and leaves out what the caller remembers from a whole one: who holds
 # the ports, the clock, the free space and the program.
+# PORT is where this cluster's clients come in; a host may run the etcd of another one too.
 # Prints pairs of NUL-ended texts, a key and its value: no byte of a value can pass for a key.
 # Each process costs a millisecond or two of everybody's patience, so the shell does itself what it can.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
@@ -10,7 +11,7 @@ set -u
 newline='
 '
 tab='	'
-unit=$1 directory=$2 program=$3 stamp=$4 roots=$5 brief=$5
+unit=$1 directory=$2 program=$3 stamp=$4 roots=$5 brief=$5 port=${6:-2379}
 directories=
 
 say() { printf '%s\0' "$@"; }
@@ -24,9 +25,17 @@ first /proc/sys/kernel/random/boot_id; boot=$line; say boot "$boot"
 first /proc/sys/kernel/hostname; say host "$line"
 if ! command -v busctl >/dev/null; then say lacks busctl end yes; exit 0; fi
 
+[ ! -d /var/lib/rancher/rke2/server/db/etcd ] || say manager rke2
+[ ! -d /var/lib/rancher/k3s/server/db/etcd ] || say manager k3s
+[ ! -d /var/lib/k0s/etcd ] || say manager k0s
+[ ! -d /etc/kubernetes/static-pod-resources/etcd-certs ] || say manager OpenShift
+[ ! -f /etc/kubernetes/manifests/etcd.yaml ] || say manager 'kubelet (a static pod)'
+
 # Who holds etcd's ports: pid, name and control groups of each process; and the unit of the first that is etcd.
 holder='' known=' ' rest=
-[ -n "$brief" ] || rest=$(ss -Htlnp '( sport = :2379 or sport = :2380 )')
+[ -n "$brief" ] || [ "$port" = 2379 ] || rest=$(ss -Htlnp "( sport = :$port )")
+# Another port may be forwarded to the usual ones. Who holds those must not take the place of a unit that we were told.
+if [ -z "$brief$rest" ] && { [ "$port" = 2379 ] || [ -z "$unit" ]; }; then rest=$(ss -Htlnp '( sport = :2379 or sport = :2380 )'); fi
 while [ "${rest#*pid=}" != "$rest" ]; do
   rest=${rest#*pid=}
   pid=${rest%%[!0-9]*}
@@ -65,9 +74,9 @@ others() {
 
 # The best of the installed units: running, then enabled, then masked until the next boot, then merely there.
 choose() {
-  # shellcheck disable=SC2046  # names without blanks
+  # shellcheck disable=SC2086  # names without blanks
   systemctl show --property=Id,LoadState,ActiveState,UnitFileState,MainPID -- \
-    etcd2.service etcd-member.service etcd.service $(others) | awk -F= '
+    $candidates | awk -F= '
       function rank() {
         if (load == "" || load == "not-found") return 0
         if (pid > 0 || active == "active" || active == "activating") return 5
@@ -81,6 +90,10 @@ choose() {
       END { settle(); print chosen }'
 }
 case $holder in *[!A-Za-z0-9:_.@-]*) holder= ;; esac
+if [ -z "$unit" ] && { [ -z "$holder" ] || [ "$port" != 2379 ]; }; then
+  candidates="etcd2.service etcd-member.service etcd.service $(others)"
+  say candidates "$candidates"
+fi
 unit=${holder:-$unit}
 [ -n "$unit" ] || unit=$(choose)
 say unit "$unit"

@@ -270,6 +270,16 @@ final class HostReadingTest {
     }
 
     @Test
+    void a_distribution_is_known_by_its_files_unless_a_unit_runs_etcd() {
+        var running = "manager\0rke2\0" + Fixtures.text("look-running.out");
+        var inPod = running.replace("/system.slice/etcd2.service\n", "/kubepods.slice/pod1\n");
+        for (var report : List.of(inPod, "manager\0rke2\0unit\0\0")) {
+            assertThat(reading(report, Optional.empty()).facts(MIDDLE).owner()).isEqualTo(new HostView.Foreign("rke2"));
+        }
+        assertThat(reading(running, Optional.empty()).facts(MIDDLE).owner()).isInstanceOf(HostView.Unit.class);
+    }
+
+    @Test
     void nobody_says_where_we_looked() {
         var report = Report.read("holder\0" + "7 nginx\n/system.slice/nginx.service\n\0unit\0\0");
         assertThat(new HostReading(report, Optional.empty(), Optional.empty())

@@ -27,7 +27,9 @@ public sealed interface HostView {
         HOST_KEY,
         LOGIN,
         NO_SUDO,
-        OTHER
+        OTHER,
+        /// The cluster is watched through its API alone, so nobody tried.
+        NOT_CONFIGURED
     }
 
     /// What we saw on the host in one visit.

@@ -180,6 +180,8 @@ public final class HealthText {
 
     private static String host(HostView host) {
         return switch (host) {
+            case HostView.Unreached(var address, _, var obstacle, var why, _)
+            when obstacle == HostView.Obstacle.NOT_CONFIGURED -> "host     " + address + " not looked at: " + why;
             case HostView.Unreached unreached ->
                 "host     " + unreached.address() + " NOT REACHED: " + unreached.why() + ". " + unreached.instead();
             case HostView.Reached(var address, _, var facts) ->

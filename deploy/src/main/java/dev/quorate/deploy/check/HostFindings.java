@@ -25,6 +25,8 @@ record HostFindings(ClusterName cluster) {
     List<Finding> of(HostView view) {
         var name = "host " + view.address() + " of " + cluster;
         return switch (view) {
+            case Unreached(_, _, var obstacle, var why, _)
+            when obstacle == HostView.Obstacle.NOT_CONFIGURED -> List.of(Finding.ok(name + ": not looked at, " + why));
             case Unreached(_, _, _, var why, var instead) ->
                 List.of(Finding.fail(name + ": " + why, instead));
             case Reached(_, var evidence, var facts) ->

@@ -11,15 +11,11 @@ import java.util.Optional;
 ///
 /// - `tls`: there if and only if the endpoints are https
 /// - `auth`: there where etcd's own authentication is on
-/// - `ssh`: for every host without an entry of its own in `hosts`
+/// - `ssh`: for every host without an entry of its own in `hosts`; empty where only etcd's API is used
 public record ClusterSettings(
-        Inventory inventory, Optional<Tls> tls, Optional<Login> auth, Ssh ssh, Map<Address, Ssh> hosts) {
+        Inventory inventory, Optional<Tls> tls, Optional<Login> auth, Optional<Ssh> ssh, Map<Address, Ssh> hosts) {
     public ClusterSettings {
         hosts = Map.copyOf(hosts);
-    }
-
-    public Ssh sshTo(Address host) {
-        return hosts.getOrDefault(host, ssh);
     }
 
     /// `client` is our own certificate, where etcd asks for one.

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads `clusters`. An endpoint belongs to one cluster: under two names the same etcd would have two lanes,
+/// Reads `clusters`. An endpoint belongs to one cluster: under two names the same etcd would have two run queues,
 /// and two runs could walk on it at once.
 final class ClustersSection {
     private static final List<String> KEYS = List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id");
@@ -52,8 +52,10 @@ final class ClustersSection {
         var endpoints = endpoints(name, section.need("endpoints", ENDPOINTS));
         var tls = tls(section, endpoints);
         var auth = section.find("auth").map(ClustersSection::login);
-        var ssh = SshSection.read(section.need("ssh", SSH));
-        var hosts = hosts(section.find("hosts"), ssh);
+        var ssh = section.find("ssh")
+                .or(() -> section.find("hosts").map(_ -> section.need("ssh", SSH)))
+                .map(SshSection::read);
+        var hosts = ssh.map(login -> hosts(section.find("hosts"), login)).orElse(Map.of());
         var inventory = new Inventory(
                 new ClusterName(name),
                 endpoints,

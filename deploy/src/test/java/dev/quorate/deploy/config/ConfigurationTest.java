@@ -75,11 +75,11 @@ final class ConfigurationTest {
     @Test
     void a_host_changes_what_it_names_and_takes_the_rest_from_its_cluster() {
         var cluster = read(ConfigurationFolder.WHOLE).clusters().getFirst();
-        var standard = cluster.ssh();
+        var standard = cluster.ssh().orElseThrow();
         assertThat(standard.port()).isEqualTo(22);
-        assertThat(cluster.sshTo(new Address("10.0.1.1"))).isEqualTo(standard);
-        assertThat(cluster.sshTo(new Address("10.0.1.4"))).isEqualTo(standard);
-        assertThat(cluster.sshTo(new Address("10.0.1.5")))
+        assertThat(cluster.hosts()).doesNotContainKey(new Address("10.0.1.1"));
+        assertThat(cluster.hosts().get(new Address("10.0.1.4"))).isEqualTo(standard);
+        assertThat(cluster.hosts().get(new Address("10.0.1.5")))
                 .isEqualTo(new ClusterSettings.Ssh("core", standard.key(), standard.knownHosts(), 2222));
     }
 

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     /// `lost`: hosts that somebody has stated to be off.
     Optional<Refusal> refusal(Set<Address> lost) {
-        return foreign()
+        return withoutLogin()
+                .or(this::foreign)
                 .or(() -> unseen(lost))
                 .or(() -> notLost(lost))
                 .or(this::answersFromNowhere)
@@ -23,6 +24,14 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .or(this::units)
                 .or(this::severalClusters)
                 .or(this::twins);
+    }
+
+    /// Such hosts are not out of reach, and nobody should be led to call them lost.
+    private Optional<Refusal> withoutLogin() {
+        return cluster.unreached().stream()
+                .filter(host -> host.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
+                .findFirst()
+                .map(refusals::hostUnreached);
     }
 
     /// An old peer that wakes up talks to the new cluster, for the id stays; two of them are the old
@@ -75,7 +84,8 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .flatMap(host -> host
                         .seen()
                         .filter(facts -> facts.owner() instanceof HostView.Foreign)
-                        .map(facts -> refusals.foreign(host.address(), ((HostView.Foreign) facts.owner()).name()))
+                        .map(facts -> refusals.foreignWithoutQuorum(
+                                host.address(), ((HostView.Foreign) facts.owner()).name()))
                         .stream())
                 .findFirst();
     }

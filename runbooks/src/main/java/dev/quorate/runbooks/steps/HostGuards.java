@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Mask;
@@ -153,7 +154,7 @@ public final class HostGuards {
     /// Two clusters may share their hosts, and one etcd is all that we see of each: it answers at this cluster's
     /// endpoint there, as far as its settings say.
     public Optional<Refusal> serves(List<EndpointView> endpoints) {
-        var ports = ListenUrls.clientPorts(unit);
+        var ports = UnitUrls.clientPorts(unit);
         return endpoints.stream()
                 .map(EndpointView::endpoint)
                 .filter(endpoint -> endpoint.address().equals(host.address()))

@@ -2,15 +2,10 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Whether a unit's lasting settings are those of a member that the others can reach. Without them etcd
 /// listens on localhost only and tells the others so.
@@ -31,7 +26,7 @@ final class ListenUrls {
     /// Why the others would not find a member of theirs behind this unit. They may know it by a name, or by an
     /// address that the host does not have itself: the port has to do.
     static Optional<String> away(HostView.UnitFacts unit, Url peer) {
-        var there = urls(unit, PEERS).stream()
+        var there = UnitUrls.of(unit, PEERS).stream()
                 .anyMatch(url -> url.port() == peer.port()
                         && (url.host().equals(peer.host()) || !NOBODY_ELSE.contains(url.host())));
         return there
@@ -39,16 +34,8 @@ final class ListenUrls {
                 : Optional.of(says(unit, PEERS) + ", while the others know the member at " + peer);
     }
 
-    /// At which ports clients find it; none where the settings do not say.
-    static SortedSet<Integer> clientPorts(HostView.UnitFacts unit) {
-        return Stream.of("ETCD_LISTEN_CLIENT_URLS", "ETCD_ADVERTISE_CLIENT_URLS")
-                .flatMap(variable -> urls(unit, variable).stream())
-                .map(Url::port)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
     private static Optional<String> listens(HostView.UnitFacts unit, String variable, Address address, Url wanted) {
-        var listening = urls(unit, variable).stream()
+        var listening = UnitUrls.of(unit, variable).stream()
                 .anyMatch(url -> url.scheme().equals(wanted.scheme())
                         && url.port() == wanted.port()
                         && (url.host().equals(address.value()) || EVERYWHERE.contains(url.host())));
@@ -56,7 +43,7 @@ final class ListenUrls {
     }
 
     private static Optional<String> tells(HostView.UnitFacts unit, String variable, Url wanted) {
-        return urls(unit, variable).contains(wanted)
+        return UnitUrls.of(unit, variable).contains(wanted)
                 ? Optional.empty()
                 : Optional.of(says(unit, variable) + ", and the others must hear " + wanted);
     }
@@ -65,11 +52,5 @@ final class ListenUrls {
         return unit.setting(variable)
                 .map(value -> "sets " + Bootstrap.key(variable) + " to " + value)
                 .orElse("does not set " + Bootstrap.key(variable));
-    }
-
-    private static List<Url> urls(HostView.UnitFacts unit, String variable) {
-        return Arrays.stream(unit.setting(variable).orElse("").split(",", -1))
-                .flatMap(text -> Url.parse(text.strip()).stream())
-                .toList();
     }
 }

@@ -3,12 +3,14 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The ways to say no that all runbooks share. `what` is the sentence that says what was not done.
@@ -78,9 +80,20 @@ public record Refusals(String what) {
     }
 
     public Refusal foreign(Address at, String manager) {
+        return foreign(at, manager, Distribution::changingMembers);
+    }
+
+    private Refusal foreign(Address at, String manager, Function<Distribution, String> way) {
         return no(
                 "etcd on " + at + " is run by " + manager + ", which would undo or fight what I do.",
-                "Do it by the means of " + manager + ".");
+                "Do it by the means of " + manager + "."
+                        + Distribution.named(manager)
+                                .map(known -> " " + way.apply(known))
+                                .orElse(""));
+    }
+
+    public Refusal foreignWithoutQuorum(Address at, String manager) {
+        return foreign(at, manager, Distribution::recovering);
     }
 
     public Refusal noUnit(Address at, String why) {

@@ -1,0 +1,37 @@
+package dev.quorate.core.cluster;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/// A distribution of Kubernetes that keeps etcd's members to itself, with its own ways to repair them.
+public enum Distribution {
+    K3S("k3s", "`kubectl delete node NAME`", "`k3s server --cluster-reset`"),
+    RKE2("rke2", "`kubectl delete node NAME`", "`rke2 server --cluster-reset`"),
+    K0S("k0s", "`k0s etcd leave --peer-address ADDRESS`", "`k0s restore BACKUP`"),
+    OPENSHIFT("OpenShift", "its procedure for an unhealthy etcd member", "its procedure for disaster recovery");
+
+    private final String word;
+    private final String removal;
+    private final String recovery;
+
+    Distribution(String word, String removal, String recovery) {
+        this.word = word;
+        this.removal = removal;
+        this.recovery = recovery;
+    }
+
+    /// By the name that a `HostView.Foreign` has.
+    public static Optional<Distribution> named(String word) {
+        return Arrays.stream(values()).filter(one -> one.word.equals(word)).findFirst();
+    }
+
+    public String changingMembers() {
+        return "A node that joins its control plane becomes a member; one leaves by " + removal
+                + ". Keep a copy of that node's data first: I have not compared it.";
+    }
+
+    public String recovering() {
+        return "First copy etcd's data on every node, and find the newest. Then use " + recovery
+                + " as its manual says: that discards all other copies.";
+    }
+}

@@ -1,0 +1,84 @@
+package dev.quorate.deploy.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Hosts that Quorate shares with another etcd, and hosts that it may not enter.
+@Tag("lab")
+final class InstallationsLabTest {
+    private static final String SECOND = """
+        sudo tee /etc/systemd/system/etcd-events.service <<END
+        [Service]
+        ExecStart=/usr/bin/etcd --name events%1$d --data-dir /var/lib/etcd-events/ \
+        --listen-client-urls http://10.0.1.%1$d:2383 --advertise-client-urls http://10.0.1.%1$d:2383 \
+        --listen-peer-urls http://10.0.1.%1$d:2382 --initial-advertise-peer-urls http://10.0.1.%1$d:2382 \
+        --initial-cluster events1=http://10.0.1.1:2382,events2=http://10.0.1.2:2382,events3=http://10.0.1.3:2382
+        END
+        sudo systemctl daemon-reload && sudo systemctl start etcd-events
+        """;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void renew() throws InterruptedException {
+        Lab.renew();
+    }
+
+    @Test
+    void of_two_etcds_on_a_host_only_the_one_that_was_meant_is_touched(@TempDir Path other)
+            throws InterruptedException {
+        for (var host = 1; host <= Lab.HOSTS; host++) {
+            Lab.on(host, SECOND.formatted(host));
+        }
+        try (var bot = LabBot.in(folder, Map.of())) {
+            replaces(bot, "etcd2", "etcd-events");
+        }
+        try (var bot = LabBot.in(other, Map.of(":2379", ":2383"))) {
+            replaces(bot, "etcd-events", "etcd2");
+        }
+    }
+
+    private static void replaces(LabBot bot, String meant, String spared) throws InterruptedException {
+        var state = "systemctl show -p MainPID,ActiveState " + spared;
+        var before = Lab.on(2, state).out();
+        Lab.on(2, "sudo systemctl stop " + meant + " && sudo rm -r /var/lib/" + meant + "/member");
+        var ended = bot.says("bob", "approve " + bot.asked());
+        assertThat(ended.code()).as("%s", ended).isZero();
+        assertThat(Lab.on(2, "systemctl is-active " + meant).text()).isEqualTo("active");
+        assertThat(Lab.on(2, state).out()).isEqualTo(before).contains("ActiveState=active");
+    }
+
+    @Test
+    void without_ssh_questions_are_answered_and_plans_that_need_a_host_say_so() throws InterruptedException {
+        try (var bot = LabBot.in(folder, Map.of("    ssh:", "    # ssh:"));
+                var check = LabBot.quorate("check", "--config", bot.config())) {
+            assertThat(check.end(Duration.ofMinutes(1)).out())
+                    .anyMatch(line -> line.startsWith("ok") && line.contains("not looked at"));
+            assertThat(bot.says("alice", "health").text())
+                    .contains("lab is healthy", "hold the same data")
+                    .doesNotContain("NOT REACHED");
+            Lab.killSecond();
+            assertThat(bot.says("alice", "replace member 10.0.1.2")
+                            .only("refusal")
+                            .toString())
+                    .contains("has no `ssh`");
+            var ended = bot.says("bob", "approve " + bot.asked("remove member 10.0.1.2 because it is gone"));
+            assertThat(ended.code()).as("%s", ended).isZero();
+            assertThat(Etcd.members(1)).hasSize(2);
+            Lab.hurt(3, "kill");
+            assertThat(bot.says("alice", "recover cluster from 10.0.1.1")
+                            .only("refusal")
+                            .toString())
+                    .contains("has no `ssh`")
+                    .doesNotContain("`lost");
+        }
+    }
+}
