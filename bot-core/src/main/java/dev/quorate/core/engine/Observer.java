@@ -48,7 +48,22 @@ final class Observer {
     }
 
     ClusterState look(List<HostFocus> focus) throws InterruptedException {
-        return settled(focus, cluster.inventory().hosts(), List.of());
+        var seen = settled(focus, cluster.inventory().hosts(), List.of());
+        return focus.isEmpty() && mayBeOurOwnDelay(seen)
+                ? settled(focus, cluster.inventory().hosts(), List.of())
+                : seen;
+    }
+
+    /// A bot that has just started, or a busy one, can use up the deadline by itself. Nobody should read "without
+    /// quorum"
+    /// after one such look.
+    private static boolean mayBeOurOwnDelay(ClusterState seen) {
+        var late = seen.endpoints().stream()
+                .filter(view ->
+                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
+                .count();
+        return seen.health() instanceof ClusterHealth.NoQuorum
+                && 2 * late > seen.endpoints().size();
     }
 
     /// All endpoints and no host.

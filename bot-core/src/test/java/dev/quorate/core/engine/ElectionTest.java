@@ -18,6 +18,8 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// A look that comes while the members elect a leader, because the one before has just been killed.
@@ -48,27 +50,40 @@ final class ElectionTest {
         assertThat(clock.now()).isBefore(begun.plusSeconds(3));
     }
 
+    @Test
+    void a_majority_that_is_late_once_has_not_lost_its_quorum() throws Exception {
+        var asked = ConcurrentHashMap.<Url>newKeySet();
+        var cold = new Altered(
+                cluster,
+                view -> asked.add(view.endpoint())
+                        ? new EndpointView.Silent(
+                                view.endpoint(), view.evidence(), EndpointView.Silence.TIMEOUT, "late")
+                        : view);
+        assertThat(look(cold)).isInstanceOf(ClusterHealth.Clear.class);
+    }
+
     private ClusterHealth look(EtcdPort etcd) throws InterruptedException {
         var watched = new Engine.Watched(cluster.inventory(List.of("console:ops")), etcd, cluster);
         return new Observer(watched, clock).look(List.of()).health();
     }
 
+    /// The members answer and read nothing until somebody leads.
     private EtcdPort electingFor(Duration time) {
-        return new Electing(cluster, clock, BEGUN.plus(time));
+        return new Altered(
+                cluster,
+                view -> clock.now().isBefore(BEGUN.plus(time)) && view instanceof EndpointView.Answered answered
+                        ? new EndpointView.Answered(
+                                view.endpoint(),
+                                view.evidence(),
+                                answered.status(),
+                                new EndpointView.NotCurrent("it cannot read from a quorum now"))
+                        : view);
     }
 
-    /// The members answer and read nothing until somebody leads.
-    private record Electing(EtcdPort etcd, SettableClock clock, Instant elected) implements EtcdPort {
+    private record Altered(EtcdPort etcd, UnaryOperator<EndpointView> change) implements EtcdPort {
         @Override
         public EndpointView look(Url endpoint, Duration deadline) {
-            var seen = etcd.look(endpoint, deadline);
-            return clock.now().isBefore(elected) && seen instanceof EndpointView.Answered answered
-                    ? new EndpointView.Answered(
-                            endpoint,
-                            answered.evidence(),
-                            answered.status(),
-                            new EndpointView.NotCurrent("it cannot read from a quorum now"))
-                    : seen;
+            return change.apply(etcd.look(endpoint, deadline));
         }
 
         @Override
