@@ -42,7 +42,7 @@ end_trials() {
 
 start_bot() {
   : >"$work/bot.log"
-  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" 2>"$work/bot.log" &
+  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
   bot=$!
   # It says so a few seconds after the start, when its rehearsals are over.
   await_bot "$bot" "$work/bot.log" ' warm after '

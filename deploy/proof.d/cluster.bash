@@ -53,7 +53,9 @@ begin_bot_with_new_record() {
   end_bot
   rm -f "$lab"/quorate.db*
   : >"$work/bot.log"
-  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" 2>"$work/bot.log" &
+  # A bot that lives for half a minute gains nothing from warming up or from Java's second compiler.
+  QUORATE_JAVA_OPTIONS="-Dquorate.cold=true -XX:TieredStopAtLevel=1 ${QUORATE_JAVA_OPTIONS:-}" \
+    "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
   bot=$!
 }
 
@@ -112,7 +114,7 @@ names_served_by() { # MEMBER
 # What no member serves may still be on a disk: names stand there as they are, in the log and in the database.
 names_on_disk() { # MEMBER
   as_root "$1" <<END
-cd $data/member 2>/dev/null && cat wal/*.wal snap/db | tr -d '\0' | grep --text --only-matching 'w[1-3]-[0-9]\{6\}' | sort -u
+cd $data/member 2>/dev/null && cat wal/*.wal snap/db 2>/dev/null | tr -d '\0' | grep --text --only-matching 'w[1-3]-[0-9]\{6\}' | sort -u
 true
 END
 }

@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /// What a bot does first while nobody asks: it plays replacements in memory and looks at its endpoints, until
 /// Java has loaded and compiled what an incident will need. Without it the first run takes 1.4 times as long
-/// as the tenth. Nothing waits for it, and nothing of it stays.
+/// as the tenth. Nothing waits for it, and nothing of it stays. `-Dquorate.cold=true` leaves it out, for trials that
+/// start hundreds of bots.
 final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
 
@@ -36,7 +37,9 @@ final class WarmUp implements AutoCloseable {
     }
 
     void start() {
-        thread.start();
+        if (!Boolean.getBoolean("quorate.cold")) {
+            thread.start();
+        }
     }
 
     /// Not by an interrupt, which would close the record's file under the hands of who writes it.
@@ -44,7 +47,9 @@ final class WarmUp implements AutoCloseable {
     public void close() {
         ending.set(true);
         try {
-            thread.join(LAST);
+            if (thread.isAlive()) {
+                thread.join(LAST);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

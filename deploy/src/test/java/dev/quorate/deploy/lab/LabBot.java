@@ -16,7 +16,6 @@ import java.util.Map;
 final class LabBot implements AutoCloseable {
     private static final Duration READY = Duration.ofMinutes(1);
     private static final Duration ANSWER = Duration.ofSeconds(90);
-    private static final Duration PEACEFUL_END = Duration.ofSeconds(30);
 
     private final Path folder;
     private Program serving;
@@ -68,7 +67,8 @@ final class LabBot implements AutoCloseable {
         var call =
                 new ArrayList<>(List.of(Lab.checkout().resolve("deploy/quorate").toString()));
         call.addAll(Arrays.asList(words));
-        return Program.start(Map.of("XDG_CACHE_HOME", classes().toString()), call);
+        return Program.start(
+                Map.of("XDG_CACHE_HOME", classes().toString(), "QUORATE_JAVA_OPTIONS", "-Dquorate.cold=true"), call);
     }
 
     private static Path classes() {
@@ -158,22 +158,8 @@ final class LabBot implements AutoCloseable {
         return folder.resolve("quorate.yaml").toString();
     }
 
-    /// Only who ends in peace leaves its prepared classes to the next, which is then ready in a third of the time.
     @Override
     public void close() {
-        try {
-            if (serving.isRunning() && !hasPreparedClasses()) {
-                terminate(PEACEFUL_END);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } finally {
-            serving.close();
-        }
-    }
-
-    private static boolean hasPreparedClasses() {
-        var names = classes().resolve("quorate").toFile().list((_, name) -> name.startsWith("serve-"));
-        return names != null && names.length > 0;
+        serving.close();
     }
 }
