@@ -210,7 +210,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
-              <!-- Behind `package`: they start deploy/quorate, which runs the jars in lib/, and those are of this build. -->
+              <!-- After `package`: they start deploy/quorate, which runs the jars in lib/, and those are of this build. -->
               <execution>
                 <id>default-test</id>
                 <phase>integration-test</phase>
@@ -233,7 +233,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
-              <!-- Behind `package`: they start deploy/quorate, which runs the jars in lib/, and those are of this build. -->
+              <!-- After `package`: they start deploy/quorate, which runs the jars in lib/, and those are of this build. -->
               <execution>
                 <id>default-test</id>
                 <phase>integration-test</phase>

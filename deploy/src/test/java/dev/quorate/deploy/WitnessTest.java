@@ -11,7 +11,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Witness;
 import dev.quorate.core.rehearsal.Roster;
@@ -94,7 +94,7 @@ final class WitnessTest {
             var line = told.getFirst().notice().text();
             var letters = journal.store().outbox().waiting("slack", 0, 100);
             assertThat(letters)
-                    .extracting(Letter::outgoing)
+                    .extracting(OutboxEntry::outgoing)
                     .extracting(letter -> letter.place() + " " + letter.notice().text())
                     .containsExactly(new Place("slack:C0AUDIT", "") + " " + line);
             console.await(_ -> !log.isEmpty(), SOON);

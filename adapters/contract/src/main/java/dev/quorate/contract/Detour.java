@@ -33,14 +33,14 @@ public final class Detour implements AutoCloseable {
     }
 
     private final ServerSocket door;
-    private final int behind;
+    private final int target;
     private final Set<Pair> pairs = ConcurrentHashMap.newKeySet();
     private volatile Road road = Road.OPEN;
     private volatile Duration lag = Duration.ZERO;
     private volatile Predicate<byte[]> breaking = _ -> true;
 
-    private Detour(int behind) throws IOException {
-        this.behind = behind;
+    private Detour(int target) throws IOException {
+        this.target = target;
         door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().name("detour").start(this::welcome);
     }
@@ -81,7 +81,7 @@ public final class Detour implements AutoCloseable {
         while (!door.isClosed()) {
             try {
                 var client = door.accept();
-                var pair = new Pair(client, new Socket(InetAddress.getLoopbackAddress(), behind));
+                var pair = new Pair(client, new Socket(InetAddress.getLoopbackAddress(), target));
                 pairs.add(pair);
                 Thread.ofVirtual().name("detour there").start(() -> pair.carry(false));
                 Thread.ofVirtual().name("detour back").start(() -> pair.carry(true));

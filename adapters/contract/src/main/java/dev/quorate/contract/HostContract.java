@@ -132,7 +132,7 @@ public abstract class HostContract {
     }
 
     @Test
-    void what_an_act_saw_behind_itself_is_what_a_look_sees() {
+    void what_an_act_saw_after_itself_is_what_a_look_sees() {
         look();
         for (var action : List.of(
                 new Action.Fence(host(), unit()),
@@ -142,13 +142,13 @@ public abstract class HostContract {
                 new Action.Reload(host(), unit()))) {
             var acted = hosts().actAndLook(action, focus(), DEADLINE);
             assertThat(acted.outcome()).as("%s", action).isInstanceOf(Outcome.Done.class);
-            var behind = acted.view().flatMap(HostView::seen).orElseThrow();
+            var after = acted.view().flatMap(HostView::seen).orElseThrow();
             var seen = look().seen().orElseThrow();
-            assertThat(behind.owner()).as("after %s", action).isEqualTo(seen.owner());
-            assertThat(behind.data()).isEqualTo(seen.data());
-            assertThat(behind.bootId()).isEqualTo(seen.bootId());
-            assertThat(behind.machineId()).isEqualTo(seen.machineId());
-            assertThat(behind.etcdVersion()).isEqualTo(seen.etcdVersion());
+            assertThat(after.owner()).as("after %s", action).isEqualTo(seen.owner());
+            assertThat(after.data()).isEqualTo(seen.data());
+            assertThat(after.bootId()).isEqualTo(seen.bootId());
+            assertThat(after.machineId()).isEqualTo(seen.machineId());
+            assertThat(after.etcdVersion()).isEqualTo(seen.etcdVersion());
         }
         assertThat(act(new Action.Start(host(), unit(), peerUrl()))).isInstanceOf(Outcome.Done.class);
         eventually(this::look, this::restored);

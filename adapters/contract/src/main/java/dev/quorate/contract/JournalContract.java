@@ -96,7 +96,7 @@ public abstract class JournalContract {
     }
 
     @Test
-    void an_append_behind_an_outdated_sequence_is_refused_and_names_both() {
+    void an_append_after_an_outdated_sequence_is_refused_and_names_both() {
         var journal = begun(FIRST);
         append(journal, FIRST, 1, new RunEvent.Stopped("step 2 is proven"));
         append(journal, FIRST, 2, new RunEvent.Resumed("grace"));
@@ -126,7 +126,7 @@ public abstract class JournalContract {
     }
 
     @Test
-    void of_many_who_append_behind_the_same_event_one_succeeds() throws Exception {
+    void of_many_who_append_after_the_same_event_one_succeeds() throws Exception {
         var journal = begun(FIRST);
         var walkers = new ArrayList<Thread>();
         var refused = ConcurrentHashMap.<Integer>newKeySet();
@@ -209,8 +209,8 @@ public abstract class JournalContract {
         return journal;
     }
 
-    private static Entry append(Journal journal, RunId run, long behind, RunEvent event) {
-        return journal.append(run, behind, START.plusNanos(behind), event);
+    private static Entry append(Journal journal, RunId run, long after, RunEvent event) {
+        return journal.append(run, after, START.plusNanos(after), event);
     }
 
     /// Events made at random from the shapes of their records, so that a new event, action or check is held

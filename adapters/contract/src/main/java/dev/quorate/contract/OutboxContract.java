@@ -7,7 +7,7 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Outbox;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Place;
@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// What an Outbox promises: letters wait in order until they are delivered, and an event and the letters
+/// What an Outbox promises: outbox entries wait in order until they are delivered, and an event and the outbox entries
 /// about it are written together or not at all.
 public abstract class OutboxContract {
     private static final Instant START = Instant.parse("2026-11-22T02:11:40.000000001Z");
@@ -56,13 +56,13 @@ public abstract class OutboxContract {
         outbox.put(START, List.of(said("three")));
         assertThat(texts(outbox, 0, 10)).containsExactly("one", "two", "three");
         assertThat(outbox.waiting("slack", 0, 10))
-                .extracting(Letter::at)
+                .extracting(OutboxEntry::at)
                 .containsExactly(START.plusSeconds(9), START.plusSeconds(9), START);
         assertThat(numbers(outbox)).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
-    void a_page_begins_behind_a_number_and_is_no_longer_than_asked() {
+    void a_page_begins_after_a_number_and_is_no_longer_than_asked() {
         var outbox = store().outbox();
         outbox.put(START, List.of(said("one"), said("two"), said("three"), said("four")));
         assertThat(texts(outbox, numbers(outbox).getFirst(), 2)).containsExactly("two", "three");
@@ -168,14 +168,14 @@ public abstract class OutboxContract {
                             .toList());
         }
         var began = System.nanoTime();
-        var behind = 0L;
+        var after = 0L;
         var read = 0;
         for (var page = outbox.waiting("slack", 0, PAGE);
                 !page.isEmpty();
-                page = outbox.waiting("slack", behind, PAGE)) {
+                page = outbox.waiting("slack", after, PAGE)) {
             assertThat(page.getFirst().outgoing()).isEqualTo(said("line " + read));
             read += page.size();
-            behind = page.getLast().number();
+            after = page.getLast().number();
         }
         assertThat(read).isEqualTo(HOUR_OF_OUTAGE);
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(30));
@@ -186,16 +186,20 @@ public abstract class OutboxContract {
     }
 
     private static List<Outgoing> outgoing(Outbox outbox) {
-        return outbox.waiting("slack", 0, 1000).stream().map(Letter::outgoing).toList();
+        return outbox.waiting("slack", 0, 1000).stream()
+                .map(OutboxEntry::outgoing)
+                .toList();
     }
 
-    private static List<String> texts(Outbox outbox, long behind, int atMost) {
-        return outbox.waiting("slack", behind, atMost).stream()
-                .map(letter -> letter.outgoing().notice().text())
+    private static List<String> texts(Outbox outbox, long after, int atMost) {
+        return outbox.waiting("slack", after, atMost).stream()
+                .map(entry -> entry.outgoing().notice().text())
                 .toList();
     }
 
     private static List<Long> numbers(Outbox outbox) {
-        return outbox.waiting("slack", 0, 1000).stream().map(Letter::number).toList();
+        return outbox.waiting("slack", 0, 1000).stream()
+                .map(OutboxEntry::number)
+                .toList();
     }
 }

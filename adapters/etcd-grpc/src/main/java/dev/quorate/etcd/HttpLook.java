@@ -108,14 +108,14 @@ final class HttpLook {
 
     private Reading reading() throws IOException, InterruptedException {
         try {
-            return behindABarrier(line.get(PROBE, FOR_ITS_OWN_LIST));
+            return afterABarrier(line.get(PROBE, FOR_ITS_OWN_LIST));
         } catch (HttpTimeoutException _) {
             return new NotCurrent("it cannot read from a quorum within " + within.toMillis() + " ms", itsOwnList());
         }
     }
 
     /// That no such key is there is an answer as good as any.
-    private Reading behindABarrier(HttpAnswer probe) throws IOException, InterruptedException {
+    private Reading afterABarrier(HttpAnswer probe) throws IOException, InterruptedException {
         var revision = admitted(probe).number("X-Etcd-Index");
         if ((!probe.isGood() && probe.status() != 404) || revision.isEmpty()) {
             return new NotCurrent("it cannot read from a quorum now (status " + probe.status() + ")", itsOwnList());

@@ -82,7 +82,7 @@ final class Look {
             return new NotCurrent("it is a learner");
         }
         try {
-            return behindABarrier(line, deadline.offset(-FOR_ITS_OWN_LIST.toNanos(), TimeUnit.NANOSECONDS));
+            return afterABarrier(line, deadline.offset(-FOR_ITS_OWN_LIST.toNanos(), TimeUnit.NANOSECONDS));
         } catch (StatusRuntimeException e) {
             return new NotCurrent(whyNotCurrent(e, within), itsOwnList(line, deadline));
         }
@@ -90,7 +90,7 @@ final class Look {
 
     /// The list is asked for after the read returned: what it says is at least as new. Listing alarms goes
     /// through Raft by itself, so it needs not wait for the read.
-    private static Reading behindABarrier(Channel line, Deadline deadline) {
+    private static Reading afterABarrier(Channel line, Deadline deadline) {
         var alarming =
                 MaintenanceGrpc.newFutureStub(line).withDeadline(deadline).alarm(Dialect.allAlarms());
         var revision = KVGrpc.newBlockingStub(line)

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One run of a script: its arguments and what it reads on stdin; `behind` runs in the same shell if it
+/// One run of a script: its arguments and what it reads on stdin; `after` runs in the same shell if it
 /// ended well.
-record Command(Script script, List<String> arguments, Input input, Optional<Command> behind) {
+record Command(Script script, List<String> arguments, Input input, Optional<Command> after) {
     /// What a script reads: a text, a file of ours as it is, or questions that its answers raise.
     sealed interface Input permits Text, Contents, Questions {
         void into(OutputStream stdin) throws IOException;
@@ -70,7 +70,7 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
     /// Texts of ours and nothing else: what differs from call to call is never part of them.
     private String text() {
         var text = script.changes() ? Script.READY.text() + script.text() : script.text();
-        return behind.map(look -> "(\n" + text + ")\n" + Script.BEHIND.text()
+        return after.map(look -> "(\n" + text + ")\n" + Script.AFTER_ACT.text()
                         + look.script().text())
                 .orElse(text);
     }
@@ -99,7 +99,7 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
     }
 
     private String words() {
-        return Stream.concat(arguments.stream(), behind.stream().flatMap(look -> look.arguments().stream()))
+        return Stream.concat(arguments.stream(), after.stream().flatMap(look -> look.arguments().stream()))
                 .map(argument -> " " + quoted(argument))
                 .collect(Collectors.joining());
     }

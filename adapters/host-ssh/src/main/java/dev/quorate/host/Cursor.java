@@ -6,8 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.OptionalLong;
 
 /// A place in a journal as journald writes it (`s=ID;i=NUMBER;...;t=MICROS;...`, in hexadecimal), of which only what
-/// tells
-/// how much lies between two of them is read. Entries have numbers over all units of a host.
+/// tells how much lies between two of them is read. Entries have numbers over all units of a host.
 final class Cursor {
     private Cursor() {}
 

@@ -54,7 +54,7 @@ final class Look {
 
     /// What a visit may run after its act: a brief look, where a whole one has been that found the unit in
     /// charge.
-    Optional<Command> behind(HostFocus focus) {
+    Optional<Command> after(HostFocus focus) {
         return Optional.ofNullable(wholes.get(focus.address()))
                 .filter(whole -> whole.facts().owner() instanceof Unit && Words.isPath(focus.dataDirectory()))
                 .filter(whole -> Words.isUnit(focus.unit()) && Words.arePaths(whole.roots()))
@@ -62,7 +62,7 @@ final class Look {
     }
 
     /// What came of it; nothing where it did not come to its end, or makes no sense.
-    Optional<HostView> behind(HostFocus focus, String out, Duration took) {
+    Optional<HostView> after(HostFocus focus, String out, Duration took) {
         try {
             return read(focus, out, took);
         } catch (RuntimeException e) {
@@ -111,10 +111,10 @@ final class Look {
     /// that somebody plans on is always whole: a second ago the disk may have had room.
     private Optional<HostView> briefly(Address host, Link link, Optional<HostFocus> focus, Deadline deadline) {
         return focus.filter(_ -> isYoung(host))
-                .flatMap(this::behind)
+                .flatMap(this::after)
                 .map(command -> link.run(command, deadline))
                 .flatMap(answer -> answer instanceof Answer.Exited exited
-                        ? behind(focus.get(), exited.out(), exited.took())
+                        ? after(focus.get(), exited.out(), exited.took())
                         : Optional.empty());
     }
 

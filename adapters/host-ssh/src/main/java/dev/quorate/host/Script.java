@@ -25,7 +25,7 @@ enum Script {
     /// Not run by itself: what stands before each act.
     READY("ready"),
     /// Not run by itself: what stands between an act and the look after it.
-    BEHIND("behind");
+    AFTER_ACT("after-act");
 
     private final String file;
     private final String text;
@@ -64,7 +64,7 @@ enum Script {
                     ENABLE,
                     RECEIVE_SNAPSHOT,
                     RESTORE_DATA -> true;
-            case LOOK, LOG_END, FOLLOW, READY, BEHIND -> false;
+            case LOOK, LOG_END, FOLLOW, READY, AFTER_ACT -> false;
         };
     }
 

@@ -67,9 +67,9 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
-        var visited = acts.act(action, look.behind(focus), link(action), Deadline.in(deadline));
+        var visited = acts.act(action, look.after(focus), link(action), Deadline.in(deadline));
         return visited.outcome() instanceof Outcome.Done
-                ? new Acted(visited.outcome(), look.behind(focus, visited.look(), visited.took()))
+                ? new Acted(visited.outcome(), look.after(focus, visited.look(), visited.took()))
                 : Acted.blindly(visited.outcome());
     }
 

@@ -7,13 +7,13 @@ record Twofold(Answer.Exited act, String look) {
     static Twofold of(Answer.Exited exited) {
         var out = exited.out();
         var before = out.indexOf('\0');
-        var behind = before < 0 ? -1 : out.indexOf('\0', before + 1);
-        if (behind < 0) {
+        var after = before < 0 ? -1 : out.indexOf('\0', before + 1);
+        if (after < 0) {
             return new Twofold(exited, "");
         }
-        var status = status(out.substring(before + 1, behind), exited.status());
+        var status = status(out.substring(before + 1, after), exited.status());
         var act = new Answer.Exited(status, out.substring(0, before), exited.err(), exited.took());
-        return new Twofold(act, out.substring(behind + 1));
+        return new Twofold(act, out.substring(after + 1));
     }
 
     private static int status(String text, int otherwise) {

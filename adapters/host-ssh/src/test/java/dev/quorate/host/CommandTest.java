@@ -35,7 +35,7 @@ final class CommandTest {
     }
 
     @Test
-    void a_script_is_handed_over_whole_with_its_arguments_behind_it() throws IOException {
+    void a_script_is_handed_over_whole_with_its_arguments_after_it() throws IOException {
         var line = Command.of(Script.RENAME_DATA, "/nowhere/a'b; echo no", "x", "aside")
                 .line("root", Duration.ofSeconds(3));
         assertThat(line).startsWith("timeout -k 1 2.750 sh -c '");
@@ -43,7 +43,7 @@ final class CommandTest {
     }
 
     @Test
-    void a_look_behind_an_act_begins_only_when_the_act_was_done() throws IOException {
+    void a_look_after_an_act_begins_only_when_the_act_was_done() throws IOException {
         var look = Command.of(Script.LOOK, "", "", "", "", "");
         var done = shell("echo go | "
                 + Command.of(Script.RENAME_DATA, "/nowhere", "x", "aside")

@@ -125,7 +125,7 @@ final class FaultyWayToHostTest {
     }
 
     @Test
-    void a_journal_over_a_connection_that_dies_without_a_word_is_taken_up_again_behind_its_last_line()
+    void a_journal_over_a_connection_that_dies_without_a_word_is_taken_up_again_after_its_last_line()
             throws InterruptedException {
         BlockingQueue<String> lines = new LinkedBlockingQueue<>();
         var visits = new AtomicInteger();

@@ -43,7 +43,7 @@ final class JournalFollowingTest {
     }
 
     @Test
-    void a_broken_connection_is_taken_up_again_behind_the_last_line() throws InterruptedException {
+    void a_broken_connection_is_taken_up_again_after_the_last_line() throws InterruptedException {
         var visits = new AtomicInteger();
         var given = new CountDownLatch(2);
         host.behave(shell -> {
@@ -209,7 +209,7 @@ final class JournalFollowingTest {
     }
 
     @Test
-    void a_line_that_does_not_end_is_cut_and_what_comes_behind_it_is_heard() throws InterruptedException {
+    void a_line_that_does_not_end_is_cut_and_what_comes_after_it_is_heard() throws InterruptedException {
         host.behave(shell -> {
             shell.say("from 1\n" + entry("s=a;i=1", "\"one\""));
             for (var i = 0; i < MEGABYTES; i++) {

@@ -158,7 +158,7 @@ final class RealLogTest {
     }
 
     @Test
-    void right_behind_the_beginning_of_a_new_file_the_one_before_says_it() throws Exception {
+    void right_after_the_beginning_of_a_new_file_the_one_before_says_it() throws Exception {
         try (var member = new RealMember(data, 100_000)) {
             for (var entries = 0; files().size() < 2; entries++) {
                 assertThat(entries).isLessThan(MOST_ENTRIES);

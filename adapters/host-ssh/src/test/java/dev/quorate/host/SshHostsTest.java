@@ -119,7 +119,7 @@ final class SshHostsTest {
     }
 
     @Test
-    void an_act_looks_behind_itself_in_the_same_visit_once_a_whole_look_has_been() {
+    void an_act_looks_after_itself_in_the_same_visit_once_a_whole_look_has_been() {
         var whole = Fixtures.text("look-running.out");
         host.behave(shell -> {
             shell.say("begun\ndone\n");
@@ -145,7 +145,7 @@ final class SshHostsTest {
     }
 
     @Test
-    void a_look_behind_an_act_that_does_not_end_takes_nothing_away_from_the_act() {
+    void a_look_after_an_act_that_does_not_end_takes_nothing_away_from_the_act() {
         host.behave(shell -> {
             shell.say(Fixtures.text("look-running.out") + "roots\0/etc/systemd/system\0");
             shell.exit(0);
@@ -183,7 +183,7 @@ final class SshHostsTest {
     }
 
     @Test
-    void a_senseless_look_behind_an_act_takes_nothing_away_from_the_act() {
+    void a_senseless_look_after_an_act_takes_nothing_away_from_the_act() {
         var whole = Fixtures.text("look-running.out");
         host.behave(shell -> {
             shell.say(whole + "roots\0/etc/systemd/system\0");

@@ -22,7 +22,7 @@ final class WalEndTest {
     }
 
     @Test
-    void a_log_without_zeros_behind_it_ends_where_the_file_does() throws IOException {
+    void a_log_without_zeros_after_it_ends_where_the_file_does() throws IOException {
         assertThat(read(fresh().entry(2, 5, 100).bytes())).isEqualTo(end(2, 5, 0, 0, false));
     }
 

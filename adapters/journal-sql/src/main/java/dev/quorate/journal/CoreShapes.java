@@ -73,7 +73,7 @@ final class CoreShapes extends NopAnnotationIntrospector {
     }
 
     /// Proposals of versions that knew one chat only have no `mirrors`, and the record of a past run is never
-    /// rewritten: a list of places that is missing is empty, and an empty one is left out. Letters about a
+    /// rewritten: a list of places that is missing is empty, and an empty one is left out. Outbox entries about a
     /// fault did not name the run, and may wait while a bot is brought up to date. Of whoever asked or gave
     /// an order, earlier versions kept the name only.
     @Override

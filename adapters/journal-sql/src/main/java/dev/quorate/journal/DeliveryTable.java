@@ -48,7 +48,7 @@ final class DeliveryTable {
                 .createQuery("select coalesce(max(number), 0) from delivery")
                 .mapTo(Long.class)
                 .one();
-        return Math.max(last + 1, LetterTables.millis(at));
+        return Math.max(last + 1, OutboxTables.millis(at));
     }
 
     private int insert(Handle transaction, DeliveryRow row) {

@@ -22,7 +22,7 @@ final class RecordTables implements Journal {
     private final Signatures signatures;
     private final Door door;
     private final RunTables runs;
-    private final LetterTables letters;
+    private final OutboxTables letters;
     private final DeliveryTable deliveries;
     private final SealTable seals;
     /// Up to here nobody but bots wrote the record.
@@ -32,7 +32,7 @@ final class RecordTables implements Journal {
         this.database = database;
         this.signatures = signatures;
         this.door = door;
-        this.letters = new LetterTables(database, signatures);
+        this.letters = new OutboxTables(database, signatures);
         this.deliveries = new DeliveryTable(database, signatures);
         this.runs = new RunTables(database, letters, signatures, deliveries::latest);
         this.seals = new SealTable(database, signatures);
@@ -64,8 +64,8 @@ final class RecordTables implements Journal {
     }
 
     @Override
-    public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters about) {
-        return door.written(() -> runs.append(new Entry(run, behind + 1, at, event), about));
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters about) {
+        return door.written(() -> runs.append(new Entry(run, after + 1, at, event), about));
     }
 
     @Override
@@ -96,7 +96,7 @@ final class RecordTables implements Journal {
             }
 
             @Override
-            public List<Letter> waiting(String chat, long number, int atMost) {
+            public List<OutboxEntry> waiting(String chat, long number, int atMost) {
                 return door.asked(() -> letters.waiting(chat, number, atMost));
             }
 

@@ -18,18 +18,18 @@ import org.jdbi.v3.core.Jdbi;
 /// Whatever the database complains of comes out as its own exception; who opened it knows what that means.
 final class RunTables {
     private final Jdbi database;
-    private final LetterTables letters;
+    private final OutboxTables letters;
     private final SealTable seals;
     private final Signatures signatures;
     private final LongSupplier heard;
     private final EventCodec codec = new EventCodec();
 
-    RunTables(Jdbi database, LetterTables letters) {
+    RunTables(Jdbi database, OutboxTables letters) {
         this(database, letters, Signatures.none(), () -> 0);
     }
 
     /// - `heard`: the latest delivery that has been begun
-    RunTables(Jdbi database, LetterTables letters, Signatures signatures, LongSupplier heard) {
+    RunTables(Jdbi database, OutboxTables letters, Signatures signatures, LongSupplier heard) {
         this.database = database;
         this.letters = letters;
         this.seals = new SealTable(database, signatures);

@@ -167,7 +167,7 @@ final class SealTable {
 
     /// Of the whole record, a page after this position. As few columns as can be, and by their numbers: with a million
     /// events, most of the time goes into reading columns.
-    List<Link> behind(long position) {
+    List<Link> after(long position) {
         return database.withHandle(
                 handle -> handle.createQuery("""
                     select s.position, s.head, coalesce(

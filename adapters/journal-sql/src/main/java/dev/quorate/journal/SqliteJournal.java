@@ -99,8 +99,8 @@ public final class SqliteJournal implements SqlJournal {
     }
 
     @Override
-    public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
-        return tables.append(run, behind, at, event, letters);
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
+        return tables.append(run, after, at, event, letters);
     }
 
     @Override

@@ -74,7 +74,7 @@ final class StandbyTables {
             }
 
             @Override
-            public List<Letter> waiting(String chat, long number, int atMost) {
+            public List<OutboxEntry> waiting(String chat, long number, int atMost) {
                 return reading.waiting(chat, number, atMost);
             }
 

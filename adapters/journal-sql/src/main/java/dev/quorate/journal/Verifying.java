@@ -28,9 +28,9 @@ final class Verifying {
     Verification run() {
         var end = Checkpoint.EMPTY;
         try (var ahead = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var page = seals.behind(0); !page.isEmpty(); ) {
+            for (var page = seals.after(0); !page.isEmpty(); ) {
                 var last = page.getLast().checkpoint();
-                var next = ahead.submit(() -> seals.behind(last.position()));
+                var next = ahead.submit(() -> seals.after(last.position()));
                 var broken = broken(end, page);
                 if (broken.isPresent()) {
                     return new Verification.Broken(broken.get());

@@ -85,7 +85,7 @@ final class DamagedRecordTest {
     }
 
     @Test
-    void more_behind_a_body_is_not_read() throws Exception {
+    void more_after_a_body_is_not_read() throws Exception {
         changed(3, "body || body");
         reading().hasMessageContaining("event 3");
     }

@@ -79,7 +79,7 @@ final class FailingStatementsTest {
     /// Whether all went well; the first failure ends it, for nobody goes on after it.
     private boolean appendAll(Path file, HikariDataSource pool, List<Entry> acknowledged) {
         var jdbi = Jdbi.create(pool);
-        var tables = new RunTables(jdbi, new LetterTables(jdbi));
+        var tables = new RunTables(jdbi, new OutboxTables(jdbi));
         try {
             while (acknowledged.size() < events.size()) {
                 var next = events.get(acknowledged.size());
@@ -97,7 +97,7 @@ final class FailingStatementsTest {
 
     private static List<Entry> kept(HikariDataSource pool) {
         var jdbi = Jdbi.create(pool);
-        var letters = new LetterTables(jdbi);
+        var letters = new OutboxTables(jdbi);
         var kept = new RunTables(jdbi, letters).entries(RUN);
         assertThat(letters.waiting("slack", 0, 100)).hasSize(kept.size());
         assertThat(new Verifying(new SealTable(jdbi), Optional.empty()).run())

@@ -45,7 +45,7 @@ final class FullDiskTest {
     void a_full_disk_refuses_the_event_and_keeps_the_earlier_ones() throws Exception {
         try (var pool = SqliteFile.pool(SqliteFile.forWriting(file), false)) {
             var database = Jdbi.create(pool);
-            var tables = new RunTables(database, new LetterTables(database));
+            var tables = new RunTables(database, new OutboxTables(database));
             allowPages(pool, 30);
             assertThatThrownBy(() -> appendUntilFull(tables))
                     .satisfies(fault -> assertThat(SqlFault.of(file, (Exception) fault))
@@ -63,7 +63,7 @@ final class FullDiskTest {
 
     /// Each event has its letter and its seal, but for the proposal, which nobody was written to about.
     private static void allOrNothing(Jdbi database, int events) {
-        assertThat(new LetterTables(database).waiting("slack", 0, 1000)).hasSize(events - 1);
+        assertThat(new OutboxTables(database).waiting("slack", 0, 1000)).hasSize(events - 1);
         assertThat(new Verifying(new SealTable(database), Optional.empty()).run())
                 .isInstanceOfSatisfying(
                         Verification.Whole.class,

@@ -99,7 +99,7 @@ final class Judgement {
     /// Everything that the bot asks a record for, against the same beginning of what was written.
     private boolean isAsWritten(Connection connection, Checkpoint end) {
         var database = Jdbi.create(connection);
-        var tables = new RunTables(database, new LetterTables(database));
+        var tables = new RunTables(database, new OutboxTables(database));
         var events = written.events().stream()
                 .limit(end.position())
                 .map(WrittenStore.Written::entry)

@@ -181,7 +181,7 @@ final class LeaseTest {
 
     /// The server that took over had not heard of the first lease, so it gives its number out again.
     @Test
-    void of_two_leaders_with_one_epoch_behind_a_failover_the_first_leads_no_more() {
+    void of_two_leaders_with_one_epoch_after_a_failover_the_first_leads_no_more() {
         var old = ada.lead().orElseThrow();
         postgres.sql(address.database(), "update lease set owner = '', epoch = 0, beat = 0, millis = 0");
         var young = begun(bob);
@@ -194,7 +194,7 @@ final class LeaseTest {
     }
 
     @Test
-    void a_beat_behind_a_failover_tells_the_first_of_two_leaders_with_one_epoch() {
+    void a_beat_after_a_failover_tells_the_first_of_two_leaders_with_one_epoch() {
         var old = ada.lead().orElseThrow();
         postgres.sql(address.database(), "update lease set owner = '', epoch = 0, beat = 0, millis = 0");
         assertThat(bob.lead()).isPresent();

@@ -30,7 +30,7 @@ final class SpoolFolderTest {
     private final Disk disk = () -> new Disk.Room("here", isShort.get() ? 0 : 100L << 30, 100L << 30);
 
     @Test
-    void slices_are_whole_lines_behind_each_other_with_their_hashes() throws IOException {
+    void slices_are_whole_lines_after_each_other_with_their_hashes() throws IOException {
         var spool = SpoolFolder.below(own, disk);
         try (var file = spool.begin(RUN)) {
             var text = new ArrayList<String>();

@@ -3,7 +3,7 @@ package dev.quorate.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
 import java.nio.file.Files;
@@ -48,7 +48,7 @@ final class StoreBackInTimeTest {
                                     .toList());
             return journal.outbox().waiting("slack", 0, 10).stream()
                     .filter(letter -> letter.at().equals(at))
-                    .map(Letter::number)
+                    .map(OutboxEntry::number)
                     .toList();
         }
     }

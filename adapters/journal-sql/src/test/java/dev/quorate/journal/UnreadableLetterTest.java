@@ -3,7 +3,7 @@ package dev.quorate.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class UnreadableLetterTest {
     Path directory;
 
     @Test
-    void a_letter_that_cannot_be_read_says_so_itself_and_holds_up_none_behind_it() throws Exception {
+    void a_letter_that_cannot_be_read_says_so_itself_and_holds_up_none_after_it() throws Exception {
         var file = directory.resolve("journal.db");
         try (var journal = SqliteJournal.open(file)) {
             journal.outbox()
@@ -47,7 +47,8 @@ final class UnreadableLetterTest {
                     .contains("letter 2 cannot be read: this version knows no kind `danced`");
             assertThat(waiting.get(2).outgoing()).isEqualTo(said("three"));
             journal.outbox()
-                    .delivered("slack", waiting.stream().map(Letter::number).toList(), Map.of());
+                    .delivered(
+                            "slack", waiting.stream().map(OutboxEntry::number).toList(), Map.of());
             assertThat(journal.outbox().waiting("slack", 0, 10)).isEmpty();
         }
     }

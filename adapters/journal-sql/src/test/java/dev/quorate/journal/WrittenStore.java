@@ -116,10 +116,10 @@ final class WrittenStore {
 
     private static void append(Path file, SqliteJournal journal, RunId run, List<Written> events, RunEvent event)
             throws IOException {
-        var behind =
+        var after =
                 events.stream().filter(known -> known.entry().run().equals(run)).count();
         var sealed = new AtomicReference<>(Checkpoint.EMPTY);
-        var entry = journal.append(run, behind, Instant.EPOCH.plusSeconds(events.size()), event, end -> {
+        var entry = journal.append(run, after, Instant.EPOCH.plusSeconds(events.size()), event, end -> {
             sealed.set(end);
             return List.of();
         });

@@ -57,8 +57,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     public record Apart(String why) implements Standing {}
 
     /// The cluster has gone further, and nobody can tell whether it is the same one: it may have been founded anew
-    /// under
-    /// its old ids.
+    /// under its old ids.
     public record Unsure() implements Standing {}
 
     /// Its log is damaged and its database, too: etcd would not start from it, and there is nothing to compare.
@@ -147,8 +146,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     /// The cluster was asked for a change that it has compacted, and no healthy member shows that it is older than
-    /// that.
-    /// Not every file system keeps the time at which a file was made.
+    /// that. Not every file system keeps the time at which a file was made.
     private boolean isUnsure(DataDirectory data) {
         return data.database()
                         .filter(stored -> stored.shared() == Shared.UNKNOWN && stored.revision() > 1)

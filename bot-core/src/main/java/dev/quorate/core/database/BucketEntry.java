@@ -27,7 +27,7 @@ public final class BucketEntry {
     }
 
     /// The page that lies in the value of a small bucket, after the bucket's own numbers.
-    Page inline(int behind) throws IOException {
-        return Page.at(window, start + behind);
+    Page inline(int offset) throws IOException {
+        return Page.at(window, start + offset);
     }
 }

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// What came to a channel too late to be news, and the one report about it when all of it is there. It is
-/// remembered with every late letter, so that a restart in between forgets nothing.
+/// remembered with every late outbox entry, so that a restart in between forgets nothing.
 final class BacklogReport<M> {
     private static final Logger LOG = LoggerFactory.getLogger(BacklogReport.class);
     static final Duration LATE = Duration.ofMinutes(3);
@@ -22,9 +22,9 @@ final class BacklogReport<M> {
             DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /// - `thread`: where all of it came; `-` when that is several threads, or none
-    private record Gap(Instant from, Instant to, long lines, long letter, String thread) {
+    private record Gap(Instant from, Instant to, long lines, long entry, String thread) {
         String memo() {
-            return from + " " + to + " " + lines + " " + letter + " " + thread;
+            return from + " " + to + " " + lines + " " + entry + " " + thread;
         }
 
         static Optional<Gap> of(String memo) {
@@ -64,7 +64,7 @@ final class BacklogReport<M> {
     }
 
     /// Counts what was written at that time and is told now; what to remember with it.
-    Map<String, String> count(Instant written, long letter, long lines, Optional<String> thread) {
+    Map<String, String> count(Instant written, long entry, long lines, Optional<String> thread) {
         if (!isLate(written)) {
             return Map.of();
         }
@@ -73,9 +73,9 @@ final class BacklogReport<M> {
                         written.isBefore(known.from()) ? written : known.from(),
                         known.to(),
                         known.lines() + lines,
-                        letter,
+                        entry,
                         known.thread().equals(here) ? here : "-"))
-                .orElse(new Gap(written, sender.wall(), lines, letter, here)));
+                .orElse(new Gap(written, sender.wall(), lines, entry, here)));
         return Map.of(key(), gap.get().memo());
     }
 
@@ -87,7 +87,7 @@ final class BacklogReport<M> {
         var now = gap.get();
         var thread = now.thread().equals("-") ? Optional.<String>empty() : Optional.of(now.thread());
         return switch (sender.post(
-                thread, false, () -> rendering.words(words(now)), Key.of(now.letter(), "gap"), now.from())) {
+                thread, false, () -> rendering.words(words(now)), Key.of(now.entry(), "gap"), now.from())) {
             case Go.Got<Stands> _ -> done();
             case Go.NotYet<Stands>(var until) -> until;
             case Go.Never<Stands>(var no) -> {

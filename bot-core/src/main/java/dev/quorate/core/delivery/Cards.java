@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.delivery.Dialect.Asked;
 import dev.quorate.core.delivery.Sender.Stands;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
@@ -24,7 +24,7 @@ final class Cards<M> {
 
     /// The cards of one run that the chat does not have.
     private static final class Waiting {
-        private final List<Long> letters = new ArrayList<>();
+        private final List<Long> entries = new ArrayList<>();
         private final long first;
         private final Place place;
         private Card newest;
@@ -35,18 +35,18 @@ final class Cards<M> {
         /// Why the chat does not take it: then only words are posted.
         private Optional<String> refused = Optional.empty();
 
-        Waiting(Letter letter, Card card, boolean opens) {
-            first = letter.number();
-            place = letter.outgoing().place();
+        Waiting(OutboxEntry entry, Card card, boolean opens) {
+            first = entry.number();
+            place = entry.outgoing().place();
             newest = card;
-            written = letter.at();
+            written = entry.at();
             this.opens = opens;
         }
 
-        void add(Letter letter, Card card) {
-            letters.add(letter.number());
+        void add(OutboxEntry entry, Card card) {
+            entries.add(entry.number());
             newest = card;
-            written = letter.at();
+            written = entry.at();
             isShown = false;
         }
     }
@@ -69,14 +69,14 @@ final class Cards<M> {
     }
 
     /// Whether it must be posted, which has its place among the lines.
-    boolean add(Letter letter, Card card) {
+    boolean add(OutboxEntry entry, Card card) {
         var known = waiting.get(card.run());
         var opens = known == null && threads.card(card.run()).isEmpty();
         if (known == null) {
-            known = new Waiting(letter, card, opens);
+            known = new Waiting(entry, card, opens);
             waiting.put(card.run(), known);
         }
-        known.add(letter, card);
+        known.add(entry, card);
         mentions.seen(card);
         return opens;
     }
@@ -138,7 +138,7 @@ final class Cards<M> {
             case Go.NotYet<Stands>(var until) -> until;
             case Go.Never<Stands>(var no) ->
                 anew(card, no).orElseGet(() -> {
-                    threads.delivered(card.letters, Map.of());
+                    threads.delivered(card.entries, Map.of());
                     return gone(card, opened);
                 });
         };
@@ -211,7 +211,7 @@ final class Cards<M> {
     private Instant reopened(Waiting card) {
         var before = threads.card(card.newest.run());
         var root = threads.root(card.newest.run()).filter(at -> !before.equals(Optional.of(at)));
-        var key = Key.of(card.letters.getFirst(), "again");
+        var key = Key.of(card.entries.getFirst(), "again");
         return switch (sender.post(root, root.isPresent(), () -> laidOut(card.newest), key, card.written)) {
             case Go.Got<Stands>(var stands) -> {
                 var memos =
@@ -243,7 +243,7 @@ final class Cards<M> {
         if (until.isPresent()) {
             return until.get();
         }
-        threads.delivered(card.letters, Map.of());
+        threads.delivered(card.entries, Map.of());
         waiting.remove(card.newest.run());
         return sender.now();
     }

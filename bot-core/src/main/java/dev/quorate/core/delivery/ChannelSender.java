@@ -2,7 +2,7 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -24,7 +24,7 @@ final class ChannelSender<M> {
 
     /// What waits in the order in which it is posted.
     private sealed interface Item {
-        record Line(Letter letter) implements Item {}
+        record Line(OutboxEntry entry) implements Item {}
 
         record Opening(RunId run) implements Item {}
     }
@@ -37,7 +37,7 @@ final class ChannelSender<M> {
     private final Pictures<M> pictures;
     private final BacklogReport<M> late;
     private final Deque<Item> waiting = new ArrayDeque<>();
-    private final Queue<Letter> arrived = new LinkedBlockingQueue<>(ROOM);
+    private final Queue<OutboxEntry> arrived = new LinkedBlockingQueue<>(ROOM);
 
     ChannelSender(String channel, DeliveryContext<M> context) {
         sender = new Sender<>(context, channel);
@@ -51,14 +51,14 @@ final class ChannelSender<M> {
     }
 
     /// One that waited already when this process began.
-    void addFromBefore(Letter letter) {
-        sender.before(letter.number());
-        sort(letter);
+    void addFromBefore(OutboxEntry entry) {
+        sender.before(entry.number());
+        sort(entry);
     }
 
     /// False when there is no room for it now.
-    boolean add(Letter letter) {
-        return arrived.offer(letter);
+    boolean add(OutboxEntry entry) {
+        return arrived.offer(entry);
     }
 
     /// A card that people were shown before this process began, and that still waits.
@@ -93,41 +93,41 @@ final class ChannelSender<M> {
         return Turn.sooner(next, rest);
     }
 
-    /// Sorting reads what is remembered: a letter for which that fails is still here at the next turn.
+    /// Sorting reads what is remembered: an outbox entry for which that fails is still here at the next turn.
     private void sortArrived() {
-        for (var letter = arrived.peek(); letter != null; letter = arrived.peek()) {
-            sort(letter);
+        for (var entry = arrived.peek(); entry != null; entry = arrived.peek()) {
+            sort(entry);
             arrived.remove();
         }
     }
 
-    private void sort(Letter letter) {
-        switch (letter.outgoing().notice()) {
+    private void sort(OutboxEntry entry) {
+        switch (entry.outgoing().notice()) {
             case Notice.CardShown(var card) -> {
-                if (cards.add(letter, card)) {
+                if (cards.add(entry, card)) {
                     waiting.addLast(new Item.Opening(card.run()));
                 }
             }
-            case Notice.HostLines heard -> logs.add(letter, heard, Optional.empty());
-            case Notice.HostSpill(var last, var slice) -> logs.add(letter, last, Optional.of(slice));
+            case Notice.HostLines heard -> logs.add(entry, heard, Optional.empty());
+            case Notice.HostSpill(var last, var slice) -> logs.add(entry, last, Optional.of(slice));
             case Notice.StepChanged step -> {
                 if (isEnd(step)) {
-                    logs.over(step.run(), letter.number());
+                    logs.over(step.run(), entry.number());
                 }
-                waiting.addLast(new Item.Line(letter));
+                waiting.addLast(new Item.Line(entry));
             }
             case Notice.RunChanged run -> {
                 if (isPause(run)) {
-                    logs.over(run.run(), letter.number());
+                    logs.over(run.run(), entry.number());
                 }
-                waiting.addLast(new Item.Line(letter));
+                waiting.addLast(new Item.Line(entry));
             }
             case Notice.VoteCast _,
                     Notice.HealthSeen _,
                     Notice.PlanPreviewed _,
                     Notice.Refused _,
                     Notice.Answered _,
-                    Notice.Broken _ -> waiting.addLast(new Item.Line(letter));
+                    Notice.Broken _ -> waiting.addLast(new Item.Line(entry));
         }
     }
 
@@ -145,14 +145,14 @@ final class ChannelSender<M> {
         };
     }
 
-    private Map<String, String> toRemember(Letter letter) {
+    private Map<String, String> toRemember(OutboxEntry entry) {
         var memos = new HashMap<String, String>();
-        if (letter.outgoing().notice() instanceof Notice.StepChanged step && isEnd(step)) {
-            memos.putAll(logs.remember(step.run(), letter.number()));
+        if (entry.outgoing().notice() instanceof Notice.StepChanged step && isEnd(step)) {
+            memos.putAll(logs.remember(step.run(), entry.number()));
         }
-        if (letter.outgoing().notice() instanceof Notice.RunChanged run) {
+        if (entry.outgoing().notice() instanceof Notice.RunChanged run) {
             if (isPause(run)) {
-                memos.putAll(logs.remember(run.run(), letter.number()));
+                memos.putAll(logs.remember(run.run(), entry.number()));
             }
             if (run.state().over()) {
                 memos.put(Pictures.memo(run.run()), Pictures.OWED);
@@ -169,21 +169,21 @@ final class ChannelSender<M> {
         };
     }
 
-    private List<Letter> firstLines() {
-        var first = new ArrayList<Letter>();
+    private List<OutboxEntry> firstLines() {
+        var first = new ArrayList<OutboxEntry>();
         for (var item : waiting) {
-            if (first.size() == Together.MOST || !(item instanceof Item.Line(var letter))) {
+            if (first.size() == Together.MOST || !(item instanceof Item.Line(var entry))) {
                 break;
             }
-            first.add(letter);
+            first.add(entry);
         }
         return first;
     }
 
-    private void delivered(List<Letter> letters) {
-        letters.forEach(letter -> {
-            waiting.remove(new Item.Line(letter));
-            if (letter.outgoing().notice() instanceof Notice.RunChanged run
+    private void delivered(List<OutboxEntry> entries) {
+        entries.forEach(entry -> {
+            waiting.remove(new Item.Line(entry));
+            if (entry.outgoing().notice() instanceof Notice.RunChanged run
                     && run.state().over()) {
                 pictures.owe(run.run());
             }

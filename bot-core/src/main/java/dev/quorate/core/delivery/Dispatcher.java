@@ -2,7 +2,7 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Sorts the letters that wait for a chat to the senders of their channels, each once.
+/// Sorts the outbox entries that wait for a chat to the senders of their channels, each once.
 final class Dispatcher<M> {
     private static final int PAGE = 500;
     private static final int RECENT = 200;
@@ -25,7 +25,7 @@ final class Dispatcher<M> {
     private final Map<String, ChannelSender<M>> senders = new HashMap<>();
     private long sorted;
 
-    /// `begun` is told of each sender, once, when it has its first letter.
+    /// `begun` is told of each sender, once, when it has its first outbox entry.
     Dispatcher(DeliveryContext<M> context, Consumer<ChannelSender<M>> begun) {
         this.context = context;
         this.begun = begun;
@@ -36,9 +36,9 @@ final class Dispatcher<M> {
     void open() {
         var waiting = page();
         while (!waiting.isEmpty()) {
-            for (var letter : waiting) {
-                sender(letter.outgoing().place()).addFromBefore(letter);
-                sorted = letter.number();
+            for (var entry : waiting) {
+                sender(entry.outgoing().place()).addFromBefore(entry);
+                sorted = entry.number();
             }
             waiting = page();
         }
@@ -51,29 +51,29 @@ final class Dispatcher<M> {
     boolean sort() {
         var waiting = page();
         while (!waiting.isEmpty()) {
-            for (var letter : waiting) {
-                if (!accepted(letter)) {
+            for (var entry : waiting) {
+                if (!accepted(entry)) {
                     return false;
                 }
-                sorted = letter.number();
+                sorted = entry.number();
             }
             waiting = page();
         }
         return true;
     }
 
-    private boolean accepted(Letter letter) {
-        var channel = Threads.channel(letter.outgoing().place());
+    private boolean accepted(OutboxEntry entry) {
+        var channel = Threads.channel(entry.outgoing().place());
         var isNew = !senders.containsKey(channel);
-        var sender = sender(letter.outgoing().place());
-        var accepted = sender.add(letter);
+        var sender = sender(entry.outgoing().place());
+        var accepted = sender.add(entry);
         if (isNew) {
             begun.accept(sender);
         }
         return accepted;
     }
 
-    private List<Letter> page() {
+    private List<OutboxEntry> page() {
         return context.outbox().waiting(context.dialect().chat(), sorted, PAGE);
     }
 

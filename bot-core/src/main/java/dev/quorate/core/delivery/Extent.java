@@ -2,10 +2,10 @@ package dev.quorate.core.delivery;
 
 import java.util.Optional;
 
-/// Which letters of a run one file holds. It is remembered before the file leaves: after a restart in doubt the
+/// Which outbox entries of a run one file holds. It is remembered before the file leaves: after a restart in doubt the
 /// same file is looked for, though more was told since.
 ///
-/// - `first`: the letter that it begins with; `upTo`: the one with which its last step was over
+/// - `first`: the outbox entry that it begins with; `upTo`: the one with which its last step was over
 /// - `isAlone`: it holds the journal that begins there, and none of the other hosts
 record Extent(long first, long upTo, boolean isAlone) {
     String memo() {

@@ -3,7 +3,7 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.delivery.LogText.Piece;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Remark;
 import dev.quorate.core.run.RunId;
@@ -15,8 +15,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/// The journal of a host during one attempt at a step. Of its lines only the last are kept here: the letters stay
-/// in the outbox until the file with all of them is there.
+/// The journal of a host during one attempt at a step. Of its lines only the last are kept here: the outbox entries
+/// stay in the outbox until the file with all of them is there.
 final class HostLog {
     /// Of the first lines, and of the last.
     private static final int SHOWN = 20;
@@ -26,7 +26,7 @@ final class HostLog {
     private static final int MOST_REMARKS = 10;
 
     private final Notice.HostLines about;
-    private final List<Long> letters = new ArrayList<>();
+    private final List<Long> entries = new ArrayList<>();
     private final List<String> first = new ArrayList<>();
     private final Deque<String> last = new ArrayDeque<>();
     private final List<String> remarks = new ArrayList<>();
@@ -37,7 +37,7 @@ final class HostLog {
     private long characters;
     private boolean isSpilled;
 
-    /// The letter with which the step was over; 0 while it is not.
+    /// The outbox entry with which the step was over; 0 while it is not.
     private long overAt;
 
     /// Its tail shows all that there is at the moment.
@@ -48,7 +48,7 @@ final class HostLog {
 
     Instant notBefore = Instant.MIN;
 
-    HostLog(Letter first, Notice.HostLines about) {
+    HostLog(OutboxEntry first, Notice.HostLines about) {
         this.about = about;
         begun = first.at();
         newest = first.at();
@@ -66,9 +66,9 @@ final class HostLog {
         return about;
     }
 
-    void add(Letter letter, Notice.HostLines heard, Optional<Slice> slice) {
-        letters.add(letter.number());
-        newest = letter.at();
+    void add(OutboxEntry entry, Notice.HostLines heard, Optional<Slice> slice) {
+        entries.add(entry.number());
+        newest = entry.at();
         lines += slice.map(Slice::heard).orElse((long) heard.lines().size());
         left += slice.map(Slice::left).orElse(0L);
         isSpilled |= slice.isPresent();
@@ -91,9 +91,9 @@ final class HostLog {
         }
     }
 
-    /// The step was over with this letter: what comes after it is of another attempt.
-    void end(long letter) {
-        overAt = letter;
+    /// The step was over with this outbox entry: what comes after it is of another attempt.
+    void end(long entry) {
+        overAt = entry;
     }
 
     boolean isOver() {
@@ -104,20 +104,20 @@ final class HostLog {
         return overAt;
     }
 
-    boolean isOpenFor(Letter letter) {
-        return !isOver() || letter.number() < overAt;
+    boolean isOpenFor(OutboxEntry entry) {
+        return !isOver() || entry.number() < overAt;
     }
 
-    List<Long> letters() {
-        return List.copyOf(letters);
+    List<Long> entries() {
+        return List.copyOf(entries);
     }
 
     long first() {
-        return letters.getFirst();
+        return entries.getFirst();
     }
 
     long latest() {
-        return letters.getLast();
+        return entries.getLast();
     }
 
     List<String> last() {
@@ -136,12 +136,12 @@ final class HostLog {
         return List.copyOf(some);
     }
 
-    /// Most of it is not in letters.
+    /// Most of it is not in outbox entries.
     boolean isSpilled() {
         return isSpilled;
     }
 
-    /// Of what is in letters.
+    /// Of what is in outbox entries.
     long characters() {
         return characters;
     }
@@ -158,7 +158,7 @@ final class HostLog {
         return newest;
     }
 
-    /// All lines that are in letters.
+    /// All lines that are in outbox entries.
     HostJournal all(DeliveryContext<?> context) {
         var all = new ArrayList<String>();
         pieces(context).forEach(piece -> {
@@ -169,18 +169,18 @@ final class HostLog {
         return new HostJournal(about, all);
     }
 
-    /// All of it, from the letters.
+    /// All of it, from the outbox entries.
     List<Piece> pieces(DeliveryContext<?> context) {
         var all = new ArrayList<Piece>();
-        var behind = first() - 1;
-        while (behind < latest()) {
-            var page = context.outbox().waiting(context.dialect().chat(), behind, PAGE);
+        var after = first() - 1;
+        while (after < latest()) {
+            var page = context.outbox().waiting(context.dialect().chat(), after, PAGE);
             if (page.isEmpty()) {
                 break;
             }
             page.stream()
-                    .filter(letter -> letter.number() <= latest())
-                    .map(letter -> letter.outgoing().notice())
+                    .filter(entry -> entry.number() <= latest())
+                    .map(entry -> entry.outgoing().notice())
                     .forEach(notice -> {
                         if (notice instanceof Notice.HostLines heard && isSame(heard)) {
                             all.add(new Piece.Said(heard.lines()));
@@ -188,7 +188,7 @@ final class HostLog {
                             all.add(new Piece.Kept(slice));
                         }
                     });
-            behind = page.getLast().number();
+            after = page.getLast().number();
         }
         return all;
     }

@@ -1,7 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
 import java.time.Instant;
@@ -27,20 +27,20 @@ final class HostLogs<M> {
     }
 
     /// `slice`: where all of the lines are, if these are only the last of them.
-    void add(Letter letter, Notice.HostLines heard, Optional<Slice> slice) {
+    void add(OutboxEntry entry, Notice.HostLines heard, Optional<Slice> slice) {
         var log = logs.stream()
-                .filter(known -> known.isSame(heard) && known.isOpenFor(letter))
+                .filter(known -> known.isSame(heard) && known.isOpenFor(entry))
                 .findFirst()
-                .orElseGet(() -> begin(letter, heard));
-        log.add(letter, heard, slice);
+                .orElseGet(() -> begin(entry, heard));
+        log.add(entry, heard, slice);
     }
 
     /// After a restart the end of a step may be told already, and its log not.
-    private HostLog begin(Letter letter, Notice.HostLines heard) {
-        var log = new HostLog(letter, heard);
+    private HostLog begin(OutboxEntry entry, Notice.HostLines heard) {
+        var log = new HostLog(entry, heard);
         var onItsWay = threads.file(heard.run()).map(Extent::upTo).orElse(0L);
-        var over = letter.number() < onItsWay ? onItsWay : threads.over(heard.run());
-        if (letter.number() < over) {
+        var over = entry.number() < onItsWay ? onItsWay : threads.over(heard.run());
+        if (entry.number() < over) {
             log.end(over);
         }
         logs.addLast(log);
@@ -48,16 +48,16 @@ final class HostLogs<M> {
     }
 
     /// A step of the run, or the run itself, is over for now. One step runs at a time: what was heard is whole.
-    void over(RunId run, long letter) {
+    void over(RunId run, long entry) {
         logs.stream()
                 .filter(log -> !log.isOver() && log.about().run().equals(run))
-                .forEach(log -> log.end(letter));
+                .forEach(log -> log.end(entry));
     }
 
-    /// What to remember with that letter when the chat has it. Only a log that waits needs it.
-    Map<String, String> remember(RunId run, long letter) {
+    /// What to remember with that outbox entry when the chat has it. Only a log that waits needs it.
+    Map<String, String> remember(RunId run, long entry) {
         var waits = logs.stream().anyMatch(log -> log.about().run().equals(run));
-        return waits ? Map.of("over/" + run, String.valueOf(letter)) : Map.of();
+        return waits ? Map.of("over/" + run, String.valueOf(entry)) : Map.of();
     }
 
     boolean isEmpty() {

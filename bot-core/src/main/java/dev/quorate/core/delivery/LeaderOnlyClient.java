@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Tells people nothing once the letters are another bot's to bring: a database cannot keep a bot that was held up from
-/// a chat, so the bot asks right before each call. Reading is free.
+/// Tells people nothing once the outbox entries are another bot's to bring: a database cannot keep a bot that was held
+/// up from a chat, so the bot asks right before each call. Reading is free.
 record LeaderOnlyClient<M>(ChatClient<M> chat, BooleanSupplier isOurs) implements ChatClient<M> {
     private <T> Result<T> fenced(Supplier<Result<T>> call) {
         return isOurs.getAsBoolean()

@@ -5,7 +5,7 @@ import dev.quorate.core.delivery.Dialect.Asked;
 import dev.quorate.core.delivery.Sender.Stands;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -14,14 +14,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Letters that are messages of their own, in the order in which they were written. Where they come faster
+/// Outbox entries that are messages of their own, in the order in which they were written. Where they come faster
 /// than the chat takes messages, several go in one: a run of two seconds is not told for a minute.
 final class Lines<M> {
     private static final Logger LOG = LoggerFactory.getLogger(Lines.class);
 
-    /// What to remember with the letters, beyond what the lines themselves need.
+    /// What to remember with the outbox entries, beyond what the lines themselves need.
     interface AlsoRemember {
-        Map<String, String> with(Letter letter);
+        Map<String, String> with(OutboxEntry entry);
     }
 
     private final Sender<M> sender;
@@ -49,24 +49,24 @@ final class Lines<M> {
         this.also = also;
     }
 
-    /// The first of these letters and those that go with it; they leave `waiting` when the chat has them.
-    Instant turn(List<Letter> first, Settled settled) {
-        var letter = first.getFirst();
-        var asker = threads.asked(letter.outgoing().place())
-                .filter(_ -> notice(letter).audience() == Notice.Audience.ASKER);
-        return asker.isPresent() ? whispered(letter, asker.get(), settled) : said(letter, first, settled);
+    /// The first of these outbox entries and those that go with it; they leave `waiting` when the chat has them.
+    Instant turn(List<OutboxEntry> first, Settled settled) {
+        var entry = first.getFirst();
+        var asker = threads.asked(entry.outgoing().place())
+                .filter(_ -> notice(entry).audience() == Notice.Audience.ASKER);
+        return asker.isPresent() ? whispered(entry, asker.get(), settled) : said(entry, first, settled);
     }
 
-    /// Tells who keeps the letters that these are delivered.
+    /// Tells who keeps the outbox entries that these are delivered.
     interface Settled {
-        void letters(List<Letter> letters);
+        void entries(List<OutboxEntry> entries);
     }
 
-    private Instant whispered(Letter letter, Asked asked, Settled settled) {
-        var message = refused.map(why -> plain(letter, why))
-                .orElseGet(() -> rendered(letter).message());
-        return switch (sender.ephemeral(asked.user(), asked.cardIn(), message, letter.at())) {
-            case Go.Got<Boolean> _ -> done(List.of(letter), Optional.empty(), settled);
+    private Instant whispered(OutboxEntry entry, Asked asked, Settled settled) {
+        var message = refused.map(why -> plain(entry, why))
+                .orElseGet(() -> rendered(entry).message());
+        return switch (sender.ephemeral(asked.user(), asked.cardIn(), message, entry.at())) {
+            case Go.Got<Boolean> _ -> done(List.of(entry), Optional.empty(), settled);
             case Go.NotYet<Boolean>(var until) -> until;
             case Go.Never<Boolean>(var no)
             when no.reach() == Result.Reach.UNCLEAR && refused.isEmpty() -> {
@@ -76,22 +76,22 @@ final class Lines<M> {
             case Go.Never<Boolean>(var no) -> {
                 LOG.error(
                         "letter {} is set aside, nobody was told it: {}. {}",
-                        letter.number(),
+                        entry.number(),
                         no.error(),
                         no.whatToDo());
-                yield done(List.of(letter), Optional.empty(), settled);
+                yield done(List.of(entry), Optional.empty(), settled);
             }
         };
     }
 
-    private Instant said(Letter letter, List<Letter> first, Settled settled) {
-        var thread = threads.thread(letter.outgoing().place(), notice(letter));
-        var rendered = rendered(letter);
+    private Instant said(OutboxEntry entry, List<OutboxEntry> first, Settled settled) {
+        var thread = threads.thread(entry.outgoing().place(), notice(entry));
+        var rendered = rendered(entry);
         if (standing.isEmpty()) {
             var until = refused.isPresent()
-                    ? plainly(letter, thread)
+                    ? plainly(entry, thread)
                     : posted(
-                            letter,
+                            entry,
                             first,
                             rendered.message(),
                             thread,
@@ -101,7 +101,7 @@ final class Lines<M> {
             }
         }
         if (rendered.file().isPresent() && refused.isEmpty()) {
-            var until = attached(letter, rendered.file().get(), thread);
+            var until = attached(entry, rendered.file().get(), thread);
             if (until.isPresent()) {
                 return until.get();
             }
@@ -109,7 +109,7 @@ final class Lines<M> {
         var carried = standing.map(stands -> stands.key().with()).orElse(List.of());
         return done(
                 first.stream()
-                        .filter(one -> one.number() == letter.number() || carried.contains(one.number()))
+                        .filter(one -> one.number() == entry.number() || carried.contains(one.number()))
                         .toList(),
                 thread,
                 settled);
@@ -117,11 +117,11 @@ final class Lines<M> {
 
     /// Empty when it stands.
     private Optional<Instant> posted(
-            Letter letter, List<Letter> first, M message, Optional<String> thread, boolean mayShare) {
-        var together = mayShare && !goesAlone && late.isBehind(letter.at())
+            OutboxEntry entry, List<OutboxEntry> first, M message, Optional<String> thread, boolean mayShare) {
+        var together = mayShare && !goesAlone && late.isBehind(entry.at())
                 ? Together.of(first, one -> shared(one, thread), rendering::joined, message)
-                : Together.alone(letter, message);
-        return switch (sender.post(thread, false, together::message, together.key(), letter.at())) {
+                : Together.alone(entry, message);
+        return switch (sender.post(thread, false, together::message, together.key(), entry.at())) {
             case Go.Got<Stands>(var stands) -> {
                 standing = Optional.of(stands);
                 yield Optional.empty();
@@ -133,34 +133,34 @@ final class Lines<M> {
                 yield Optional.of(sender.now());
             }
             case Go.Never<Stands>(var no) -> {
-                LOG.error("{} refused letter {}: {}. {}", chat, letter.number(), no.error(), no.whatToDo());
+                LOG.error("{} refused letter {}: {}. {}", chat, entry.number(), no.error(), no.whatToDo());
                 refused = Optional.of(no);
                 yield Optional.of(sender.now());
             }
         };
     }
 
-    /// The message of a letter that may share one with others in that thread.
-    private Optional<M> shared(Letter letter, Optional<String> thread) {
-        var notice = notice(letter);
+    /// The message of an outbox entry that may share one with others in that thread.
+    private Optional<M> shared(OutboxEntry entry, Optional<String> thread) {
+        var notice = notice(entry);
         if (notice.audience() == Notice.Audience.ASKER
-                || !threads.thread(letter.outgoing().place(), notice).equals(thread)) {
+                || !threads.thread(entry.outgoing().place(), notice).equals(thread)) {
             return Optional.empty();
         }
-        var rendered = rendered(letter);
+        var rendered = rendered(entry);
         return rendered.file().isEmpty() ? Optional.of(rendered.message()) : Optional.empty();
     }
 
     /// Empty when there is nothing left to wait for.
-    private Optional<Instant> attached(Letter letter, Document file, Optional<String> thread) {
+    private Optional<Instant> attached(OutboxEntry entry, Document file, Optional<String> thread) {
         var root = thread.or(() -> standing.map(Stands::id));
-        var upload = new Upload(
-                sender.channel(), root, file.fileName(), file.title() + " (" + letter.number() + ")", "", "");
-        return switch (sender.upload(upload, Body.of(file.text()), Key.of(letter.number(), "file"), letter.at())) {
+        var upload =
+                new Upload(sender.channel(), root, file.fileName(), file.title() + " (" + entry.number() + ")", "", "");
+        return switch (sender.upload(upload, Body.of(file.text()), Key.of(entry.number(), "file"), entry.at())) {
             case Go.Got<String> _ -> Optional.empty();
             case Go.NotYet<String>(var until) -> Optional.of(until);
             case Go.Never<String>(var no) -> {
-                LOG.error("{} refused file {} of letter {}: {}", chat, file.fileName(), letter.number(), no.error());
+                LOG.error("{} refused file {} of letter {}: {}", chat, file.fileName(), entry.number(), no.error());
                 yield Optional.empty();
             }
         };
@@ -168,24 +168,24 @@ final class Lines<M> {
 
     /// What the chat will not take as it is goes as a plain sentence; where not even that goes, it is given up, so
     /// that it holds up nobody. Empty when that is settled.
-    private Optional<Instant> plainly(Letter letter, Optional<String> thread) {
+    private Optional<Instant> plainly(OutboxEntry entry, Optional<String> thread) {
         var why = refused.orElseThrow();
         var isThreadGone = why.reach() == Result.Reach.THREAD;
-        var plain = plain(letter, why);
-        var key = Key.of(letter.number(), "plain");
-        return switch (sender.post(isThreadGone ? Optional.empty() : thread, false, () -> plain, key, letter.at())) {
+        var plain = plain(entry, why);
+        var key = Key.of(entry.number(), "plain");
+        return switch (sender.post(isThreadGone ? Optional.empty() : thread, false, () -> plain, key, entry.at())) {
             case Go.Got<Stands> _ -> Optional.empty();
             case Go.NotYet<Stands>(var until) -> Optional.of(until);
             case Go.Never<Stands>(var no) -> {
-                var until = sender.mayPass(no, letter.at());
+                var until = sender.mayPass(no, entry.at());
                 if (until.isPresent()) {
                     refused = Optional.empty();
                 } else {
                     LOG.error(
                             "letter {} is set aside, {}; it said: {}",
-                            letter.number(),
+                            entry.number(),
                             no.error(),
-                            notice(letter).text());
+                            notice(entry).text());
                 }
                 yield until;
             }
@@ -193,39 +193,39 @@ final class Lines<M> {
     }
 
     /// Where it is not clear what the chat has against it, it may be any word of it.
-    private M plain(Letter letter, Result.Refused<?> why) {
-        var notice = notice(letter);
+    private M plain(OutboxEntry entry, Result.Refused<?> why) {
+        var notice = notice(entry);
         var words = why.reach() == Result.Reach.UNCLEAR ? FallbackText.gist(notice) : FallbackText.first(notice.text());
         return rendering.words(
                 words + " (" + chat + " refused the whole of it, " + why.error() + "; it is in the record.)");
     }
 
-    private Instant done(List<Letter> letters, Optional<String> thread, Settled settled) {
+    private Instant done(List<OutboxEntry> entries, Optional<String> thread, Settled settled) {
         var memos = new HashMap<String, String>();
-        letters.forEach(letter -> {
-            memos.putAll(also.with(letter));
-            memos.putAll(late.count(letter.at(), letter.number(), 1, thread));
+        entries.forEach(entry -> {
+            memos.putAll(also.with(entry));
+            memos.putAll(late.count(entry.at(), entry.number(), 1, thread));
         });
-        var numbers = letters.stream().map(Letter::number).toList();
+        var numbers = entries.stream().map(OutboxEntry::number).toList();
         threads.delivered(numbers, memos);
         standing = Optional.empty();
         refused = Optional.empty();
         goesAlone = false;
-        settled.letters(letters);
+        settled.entries(entries);
         return sender.now();
     }
 
-    private Rendered<M> rendered(Letter letter) {
+    private Rendered<M> rendered(OutboxEntry entry) {
         try {
-            return rendering.line(notice(letter));
+            return rendering.line(notice(entry));
         } catch (RuntimeException e) {
-            LOG.error("letter {} cannot be laid out", letter.number(), e);
+            LOG.error("letter {} cannot be laid out", entry.number(), e);
             return new Rendered<>(
-                    rendering.words(FallbackText.first(notice(letter).text())), Optional.empty());
+                    rendering.words(FallbackText.first(notice(entry).text())), Optional.empty());
         }
     }
 
-    private static Notice notice(Letter letter) {
-        return letter.outgoing().notice();
+    private static Notice notice(OutboxEntry entry) {
+        return entry.outgoing().notice();
     }
 }

@@ -103,7 +103,7 @@ final class LogFiles<M> {
     }
 
     /// Which of these go in one file. One that is watched stays on its own, its message being there; and one that is
-    /// too long for letters.
+    /// too long for outbox entries.
     private Extent begun(List<HostLog> ofRun) {
         var first = ofRun.getFirst();
         var upTo = 0L;
@@ -120,7 +120,7 @@ final class LogFiles<M> {
         return extent;
     }
 
-    /// Whatever was over with that letter is not taken any more, on none of its hosts.
+    /// Whatever was over with that outbox entry is not taken any more, on none of its hosts.
     private long end(List<HostLog> ofRun) {
         var lines = 0L;
         var characters = 0L;
@@ -232,7 +232,7 @@ final class LogFiles<M> {
         }
         memos.put("file/" + file.run(), "");
         threads.delivered(
-                file.logs().stream().flatMap(log -> log.letters().stream()).toList(), memos);
+                file.logs().stream().flatMap(log -> log.entries().stream()).toList(), memos);
         done.accept(file.logs());
         going = Optional.empty();
         return sender.now();

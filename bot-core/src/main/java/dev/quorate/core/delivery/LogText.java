@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The lines of a journal as one text of which only little is ever in memory: what is in letters, and between it
+/// The lines of a journal as one text of which only little is ever in memory: what is in outbox entries, and between it
 /// slices of the spool. Where a chat takes no file of that length, the middle of it is left out.
 final class LogText {
     private static final int BUFFER = 64 * 1024;
@@ -32,14 +32,14 @@ final class LogText {
         record Kept(Slice slice) implements Piece {}
     }
 
-    /// - `room`: the longest file that the chat takes
-    LogText(List<Piece> pieces, Spool spool, String chat, long room) {
+    /// - `remaining`: the longest file that the chat takes
+    LogText(List<Piece> pieces, Spool spool, String chat, long remaining) {
         this.spool = spool;
         var parts = new ArrayList<Body>();
         pieces.forEach(piece -> add(piece, parts));
         body = new Joined(parts);
-        if (body.length() > room - MARGIN) {
-            body = shortened(body, chat, (room - MARGIN) / 2);
+        if (body.length() > remaining - MARGIN) {
+            body = shortened(body, chat, (remaining - MARGIN) / 2);
         }
     }
 

@@ -45,7 +45,7 @@ final class Mentions<M> {
     }
 
     /// Empty when there is nothing to wait for.
-    Optional<Instant> turn(Card card, long letter, Instant written, Optional<Asked> asked) {
+    Optional<Instant> turn(Card card, long entry, Instant written, Optional<Asked> asked) {
         var asker = asked.map(Asked::user);
         return switch (card.state()) {
             case WAITING -> {
@@ -53,7 +53,7 @@ final class Mentions<M> {
                 yield members.isEmpty()
                                 || !sender.wall().isBefore(card.request().expires())
                         ? Optional.empty()
-                        : once("called", card, () -> rendering.call(card, members), Key.of(letter, "call"), written);
+                        : once("called", card, () -> rendering.call(card, members), Key.of(entry, "call"), written);
             }
             case EXPIRED ->
                 asker.isEmpty()
@@ -62,7 +62,7 @@ final class Mentions<M> {
                                 "expired",
                                 card,
                                 () -> rendering.expired(card, asker.get()),
-                                Key.of(letter, "expired"),
+                                Key.of(entry, "expired"),
                                 written);
             case RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DONE, FAILED, DENIED, VOID -> Optional.empty();
         };

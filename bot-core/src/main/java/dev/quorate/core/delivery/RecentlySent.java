@@ -29,6 +29,6 @@ final class RecentlySent {
     }
 
     private static String name(Key key) {
-        return key.letter() + "/" + key.part();
+        return key.entry() + "/" + key.part();
     }
 }

@@ -40,14 +40,13 @@ public final class Relay {
     }
 
     /// Shows what was told since the last time; the first time, what is kept. True if lines may be missing before
-    /// those,
-    /// because more was told in between than is kept. Throws a JournalException while the store is away.
+    /// those, because more was told in between than is kept. Throws a JournalException while the store is away.
     public boolean bring() {
         var count = 0;
         for (var page = page(); !page.isEmpty(); page = page()) {
-            for (var letter : page) {
-                screen.show(letter.outgoing().place(), letter.outgoing().notice(), letter.at());
-                seen = letter.number();
+            for (var entry : page) {
+                screen.show(entry.outgoing().place(), entry.outgoing().notice(), entry.at());
+                seen = entry.number();
             }
             count += page.size();
         }
@@ -56,7 +55,7 @@ public final class Relay {
         return isMissing;
     }
 
-    private List<Outbox.Letter> page() {
+    private List<Outbox.OutboxEntry> page() {
         return outbox.waiting(chat, seen, PAGE);
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /// came to nothing. No chat takes a key that makes a repetition harmless for ever, so we read back what stands
 /// there.
 final class Sender<M> {
-    /// So long a channel that shuts us out may have to let us in again before its letters are set aside.
+    /// So long a channel that shuts us out may have to let us in again before its outbox entries are set aside.
     private static final Duration SHUT_OUT = Duration.ofHours(1);
 
     /// A message of ours that stands there now. One that was found there may say what was true earlier.
@@ -61,12 +61,12 @@ final class Sender<M> {
         return reach.lastOutage();
     }
 
-    void before(long letter) {
-        unconfirmed.before(letter);
+    void before(long entry) {
+        unconfirmed.before(entry);
     }
 
     /// - `message`: laid out when it may go only, for most turns end in waiting
-    /// - `written`: when the letter was, that it is for
+    /// - `written`: when the outbox entry was, that it is for
     Go<Stands> post(Optional<String> thread, boolean broadcast, Supplier<M> message, Key key, Instant written) {
         var already = recentlySent.find(key);
         if (already.isPresent()) {

@@ -15,7 +15,7 @@ sealed interface ShownAt {
     /// The chat took the file with all of it and has not shown it yet.
     ///
     /// - `letter`: the one that is named in the title of the file
-    record Sent(long letter) implements ShownAt {}
+    record Sent(long entry) implements ShownAt {}
 
     /// In these messages of the card's thread: one with a file, or those that have it in parts.
     record InThread(List<String> ids) implements ShownAt {}
@@ -52,7 +52,7 @@ sealed interface ShownAt {
                 switch (this) {
                     case Nowhere _ -> "nowhere";
                     case OnCard _ -> "card";
-                    case Sent(var letter) -> "sent " + letter;
+                    case Sent(var entry) -> "sent " + entry;
                     case InThread(var ids) -> "at " + String.join(" ", ids);
                     case Missing _ -> "missing";
                 });

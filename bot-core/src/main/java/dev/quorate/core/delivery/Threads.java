@@ -94,7 +94,7 @@ final class Threads {
         return here("tail/" + name).filter(at -> !at.isEmpty());
     }
 
-    /// The letter with which the run's latest step was over: journals before it are whole. 0 if there is none.
+    /// The outbox entry with which the run's latest step was over: journals before it are whole. 0 if there is none.
     long over(RunId run) {
         return outbox.memo(dialect.chat(), "over/" + run).map(Long::valueOf).orElse(0L);
     }
@@ -141,7 +141,7 @@ final class Threads {
         return memos;
     }
 
-    void delivered(List<Long> letters, Map<String, String> memos) {
-        outbox.delivered(dialect.chat(), letters, memos);
+    void delivered(List<Long> entries, Map<String, String> memos) {
+        outbox.delivered(dialect.chat(), entries, memos);
     }
 }

@@ -1,6 +1,6 @@
 package dev.quorate.core.delivery;
 
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,30 +12,30 @@ import java.util.function.Function;
 record Together<M>(M message, Key key) {
     static final int MOST = 12;
 
-    static <M> Together<M> alone(Letter letter, M message) {
-        return new Together<>(message, Key.of(letter.number()));
+    static <M> Together<M> alone(OutboxEntry entry, M message) {
+        return new Together<>(message, Key.of(entry.number()));
     }
 
-    /// As many of the letters as one message holds, the first at least.
+    /// As many of the outbox entries as one message holds, the first at least.
     ///
-    /// - `rendered`: empty for a letter that must go alone
+    /// - `rendered`: empty for an outbox entry that must go alone
     /// - `joined`: empty where two together are too much
     static <M> Together<M> of(
-            List<Letter> letters,
-            Function<Letter, Optional<M>> rendered,
+            List<OutboxEntry> entries,
+            Function<OutboxEntry, Optional<M>> rendered,
             BiFunction<M, M, Optional<M>> joined,
             M first) {
         var message = first;
         var with = new ArrayList<Long>();
-        for (var letter : letters.subList(1, letters.size())) {
+        for (var entry : entries.subList(1, entries.size())) {
             var before = message;
-            var longer = rendered.apply(letter).flatMap(next -> joined.apply(before, next));
+            var longer = rendered.apply(entry).flatMap(next -> joined.apply(before, next));
             if (longer.isEmpty()) {
                 break;
             }
             message = longer.get();
-            with.add(letter.number());
+            with.add(entry.number());
         }
-        return new Together<>(message, new Key(letters.getFirst().number(), with, ""));
+        return new Together<>(message, new Key(entries.getFirst().number(), with, ""));
     }
 }

@@ -21,9 +21,9 @@ final class UnconfirmedPosts {
     private final Set<String> settled = new HashSet<>();
     private long lastBefore;
 
-    /// Letters up to this one were there before this process.
-    void before(long letter) {
-        lastBefore = Math.max(lastBefore, letter);
+    /// Outbox entries up to this one were there before this process.
+    void before(long entry) {
+        lastBefore = Math.max(lastBefore, entry);
     }
 
     void brokeOff(Key key, Instant now) {
@@ -33,7 +33,7 @@ final class UnconfirmedPosts {
     /// From when on it may stand there; empty when it cannot.
     Optional<Instant> since(Key key, Instant written) {
         var found = Optional.ofNullable(brokenOff.get(name(key)));
-        return found.isPresent() || key.letter() > lastBefore || settled.contains(settledAs(key))
+        return found.isPresent() || key.entry() > lastBefore || settled.contains(settledAs(key))
                 ? found
                 : Optional.of(earliest(written));
     }
@@ -41,7 +41,7 @@ final class UnconfirmedPosts {
     /// It does not stand there, or it does and is done with.
     void settle(Key key) {
         brokenOff.remove(name(key));
-        if (key.letter() <= lastBefore) {
+        if (key.entry() <= lastBefore) {
             settled.add(settledAs(key));
         }
     }
@@ -56,6 +56,6 @@ final class UnconfirmedPosts {
     }
 
     private static String name(Key key) {
-        return key.letter() + "/" + key.part();
+        return key.entry() + "/" + key.part();
     }
 }

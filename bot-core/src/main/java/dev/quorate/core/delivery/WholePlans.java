@@ -90,33 +90,33 @@ final class WholePlans<M> {
 
     /// Posts the file if it is needed and not there; empty when there is nothing to wait for. A card that showed all
     /// may come to show less, as votes on it take room.
-    Optional<Instant> turn(Card card, long letter, Instant written) {
+    Optional<Instant> turn(Card card, long entry, Instant written) {
         if (card.state() != RunState.WAITING) {
             return Optional.empty();
         }
         return switch (where(card.run())) {
             case ShownAt.InThread _ -> Optional.empty();
             case ShownAt.OnCard _ when showsAll(card) -> Optional.empty();
-            case ShownAt.Sent(var named) -> appeared(card, named, letter, written);
+            case ShownAt.Sent(var named) -> appeared(card, named, entry, written);
             case ShownAt.OnCard _, ShownAt.Nowhere _, ShownAt.Missing _ -> {
                 var no = refused.get(card.run());
-                yield no == null ? posted(card, letter, written) : unreadable(card, letter, written, no);
+                yield no == null ? posted(card, entry, written) : unreadable(card, entry, written, no);
             }
         };
     }
 
-    private Optional<Instant> posted(Card card, long letter, Instant written) {
+    private Optional<Instant> posted(Card card, long entry, Instant written) {
         var document = WholePlan.document(card);
         var file = new Upload(
                 sender.channel(),
                 threads.root(card.run()),
                 document.fileName(),
-                title(card, letter),
+                title(card, entry),
                 "",
                 "All of plan " + brief(card) + ", which its card cannot show. Read it before you approve.");
-        return switch (sender.upload(file, Body.of(document.text()), Key.of(letter, "whole"), written)) {
+        return switch (sender.upload(file, Body.of(document.text()), Key.of(entry, "whole"), written)) {
             case Go.Got<String> _ -> {
-                remember(card.run(), new ShownAt.Sent(letter));
+                remember(card.run(), new ShownAt.Sent(entry));
                 awaited.put(card.run(), sender.now());
                 yield Optional.of(sender.now());
             }
@@ -125,8 +125,8 @@ final class WholePlans<M> {
         };
     }
 
-    private static String title(Card card, long letter) {
-        return WholePlan.document(card).title() + " (" + letter + ")";
+    private static String title(Card card, long entry) {
+        return WholePlan.document(card).title() + " (" + entry + ")";
     }
 
     private static String brief(Card card) {
@@ -145,9 +145,9 @@ final class WholePlans<M> {
     }
 
     /// Looks whether the file can be read in the thread.
-    private Optional<Instant> appeared(Card card, long named, long letter, Instant written) {
+    private Optional<Instant> appeared(Card card, long named, long entry, Instant written) {
         if (pages.containsKey(card.run())) {
-            return asMessages(card, letter, written);
+            return asMessages(card, entry, written);
         }
         var title = title(card, named);
         var found = sender.find(
@@ -180,11 +180,11 @@ final class WholePlans<M> {
     }
 
     /// Posts the next part of it.
-    private Optional<Instant> asMessages(Card card, long letter, Instant written) {
+    private Optional<Instant> asMessages(Card card, long entry, Instant written) {
         var parts = WholePlan.parts(card, dialect.limits().longestText());
         var standing = pages.getOrDefault(card.run(), List.of());
         var words = rendering.words(parts.get(standing.size()));
-        var key = Key.of(letter, "whole " + (standing.size() + 1));
+        var key = Key.of(entry, "whole " + (standing.size() + 1));
         return switch (sender.post(threads.root(card.run()), false, () -> words, key, written)) {
             case Go.Got<Stands>(var stands) -> {
                 var ids =
@@ -205,7 +205,7 @@ final class WholePlans<M> {
     }
 
     /// Says once why no approval counts there, before somebody waits for a file that does not come.
-    private Optional<Instant> unreadable(Card card, long letter, Instant written, String error) {
+    private Optional<Instant> unreadable(Card card, long entry, Instant written, String error) {
         var memo = "unreadable/" + card.run();
         if (threads.has(memo)) {
             return settled(card);
@@ -214,7 +214,7 @@ final class WholePlans<M> {
                 + ". So no approval counts here: read and approve it in another chat of this cluster, a terminal for"
                 + " example.");
         return switch (sender.post(
-                threads.root(card.run()), false, () -> words, Key.of(letter, "unreadable"), written)) {
+                threads.root(card.run()), false, () -> words, Key.of(entry, "unreadable"), written)) {
             case Go.Got<Stands>(var stands) -> {
                 threads.delivered(List.of(), Map.of(memo, threads.memo(stands.id())));
                 yield settled(card);

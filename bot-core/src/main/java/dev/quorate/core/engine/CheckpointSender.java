@@ -9,7 +9,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import java.util.List;
 
-/// Tells the witness where the record stands when a run has ended. The letters to its rooms are written together
+/// Tells the witness where the record stands when a run has ended. The outbox entries to its rooms are written together
 /// with the end; the line for its log is said after it, and a bot that dies in between leaves it unsaid: the next
 /// run's covers it.
 final class CheckpointSender {

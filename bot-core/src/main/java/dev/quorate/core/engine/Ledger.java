@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The open runs in memory, always the fold of what the journal holds. What an event will mean and what is
-/// told of it is worked out first; the event and the letters about it are journaled together; then memory
+/// told of it is worked out first; the event and the outbox entries about it are journaled together; then memory
 /// follows, and whoever sits at a chat is told. If the journal refuses, nothing has happened.
 ///
 /// Every event is told everywhere the run is shown, so that all copies of its card say the same.

@@ -44,11 +44,11 @@ final class Looks {
     /// Whether it was on the host, and nobody has been there since.
     private boolean hostTouched;
     /// What the visit that did it saw right after it.
-    private Optional<Behind> seenBehind = Optional.empty();
+    private Optional<AfterAct> seenAfter = Optional.empty();
     /// Whether no process was started or stopped by it, so that the endpoints have nothing new to tell.
     private boolean quiet;
 
-    private record Behind(HostView view, Duration at) {}
+    private record AfterAct(HostView view, Duration at) {}
 
     /// The step that is looked for.
     private Optional<Step> step = Optional.empty();
@@ -124,12 +124,12 @@ final class Looks {
         outdated = true;
         hostTouched = hostTouched || actions.stream().anyMatch(Action.OnHost.class::isInstance);
         quiet = actions.stream().allMatch(Looks::movesNoProcess);
-        seenBehind = Optional.empty();
+        seenAfter = Optional.empty();
     }
 
     /// The visit that acted has looked, too.
     void actedAndSaw(HostView view) {
-        seenBehind = Optional.of(new Behind(view, clock.elapsed()));
+        seenAfter = Optional.of(new AfterAct(view, clock.elapsed()));
     }
 
     /// The proof did not come yet. What is proven on the host is looked for there; whether a started member
@@ -139,8 +139,8 @@ final class Looks {
     }
 
     private ClusterState again(HostFocus host, ClusterState known) throws InterruptedException {
-        if (seenBehind.filter(behind -> isFresh(behind, host)).isPresent()) {
-            return around(seenBehind.get(), known);
+        if (seenAfter.filter(after -> isFresh(after, host)).isPresent()) {
+            return around(seenAfter.get(), known);
         }
         var visit = hostTouched || !isWithin(FRESH, visited.get(host.address()));
         began = clock.elapsed();
@@ -151,13 +151,13 @@ final class Looks {
         return kept(seen, visit);
     }
 
-    private ClusterState around(Behind behind, ClusterState known) throws InterruptedException {
-        visited.put(behind.view().address(), behind.at());
+    private ClusterState around(AfterAct after, ClusterState known) throws InterruptedException {
+        visited.put(after.view().address(), after.at());
         if (quiet && isYoung()) {
-            return kept(known.with(behind.view()), true);
+            return kept(known.with(after.view()), true);
         }
-        began = behind.at();
-        return kept(observer.lookAround(behind.view(), known), true);
+        began = after.at();
+        return kept(observer.lookAround(after.view(), known), true);
     }
 
     private ClusterState atAll() throws InterruptedException {
@@ -184,8 +184,8 @@ final class Looks {
         return isWithin(FRESH, began);
     }
 
-    private boolean isFresh(Behind behind, HostFocus host) {
-        return behind.view().address().equals(host.address()) && isWithin(FRESH, behind.at());
+    private boolean isFresh(AfterAct after, HostFocus host) {
+        return after.view().address().equals(host.address()) && isWithin(FRESH, after.at());
     }
 
     private boolean isWithin(Duration age, @Nullable Duration at) {
@@ -196,7 +196,7 @@ final class Looks {
         latest = Optional.of(seen);
         outdated = false;
         hostTouched = hostTouched && !visited;
-        seenBehind = Optional.empty();
+        seenAfter = Optional.empty();
         return seen;
     }
 }

@@ -105,7 +105,7 @@ final class Notifier {
         return isShared(place) || chats.get(place.chat()) instanceof ChatPort.Mailed;
     }
 
-    /// These are on record, with their letters. One chat that fails keeps nothing from the others.
+    /// These are on record, with their outbox entries. One chat that fails keeps nothing from the others.
     void recorded(List<Place> places, List<Notice> notices) {
         places.forEach(place -> recorded(place, notices));
     }

@@ -55,8 +55,7 @@ final class Observer {
     }
 
     /// A bot that has just started, or a busy one, can use up the deadline by itself. Nobody should read "without
-    /// quorum"
-    /// after one such look.
+    /// quorum" after one such look.
     private static boolean mayBeOurOwnDelay(ClusterState seen) {
         var late = seen.endpoints().stream()
                 .filter(view ->

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// What etcd says every few seconds while it has yet to get its database: that it could not tell the others its name.
-/// It reads like a fault and is none, so a remark of ours stands behind the first, and behind some of those that
+/// It reads like a fault and is none, so a remark of ours stands after the first, and after some of those that
 /// follow.
 final class PublishErrors {
     static final String NO_FAULT =

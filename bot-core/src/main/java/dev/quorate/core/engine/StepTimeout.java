@@ -83,7 +83,7 @@ final class StepTimeout {
         wait.pause();
     }
 
-    /// How long it was waited for in vain, to stand behind what is missing.
+    /// How long it was waited for in vain, to stand after what is missing.
     String words() {
         return arrived() > 0
                 ? "; " + report.words(total) + ". `retry` goes on waiting and keeps what has arrived"

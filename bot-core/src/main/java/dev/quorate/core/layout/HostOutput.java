@@ -85,21 +85,21 @@ public final class HostOutput {
     /// The first and the last lines, fewer of them where a message holds less, and how many are between them.
     ///
     /// - `missing`: lines that stand between the first and the last of these and are not here
-    static List<Line> headAndTail(List<Line> lines, long missing, int head, int tail, int room) {
-        if (missing == 0 && lines.size() <= head + tail && Line.characters(lines) <= room) {
+    static List<Line> headAndTail(List<Line> lines, long missing, int head, int tail, int remaining) {
+        if (missing == 0 && lines.size() <= head + tail && Line.characters(lines) <= remaining) {
             return lines;
         }
-        var first = within(lines.subList(0, Math.min(head, lines.size())), room * 2 / 5);
-        var last = tail(lines.subList(first.size(), lines.size()), tail, room * 3 / 5 - OMITTED);
+        var first = within(lines.subList(0, Math.min(head, lines.size())), remaining * 2 / 5);
+        var last = tail(lines.subList(first.size(), lines.size()), tail, remaining * 3 / 5 - OMITTED);
         var shown = new ArrayList<>(first);
         shown.add(Line.of("... " + (missing + lines.size() - first.size() - last.size()) + " lines omitted, see file"));
         shown.addAll(last);
         return shown;
     }
 
-    private static List<Line> within(List<Line> lines, int room) {
+    private static List<Line> within(List<Line> lines, int remaining) {
         var shown = new ArrayList<Line>();
-        var left = room;
+        var left = remaining;
         for (var line : lines) {
             left -= line.length() + 1;
             if (left < 0) {
@@ -110,8 +110,8 @@ public final class HostOutput {
         return shown;
     }
 
-    private static List<Line> tail(List<Line> lines, int most, int room) {
-        return within(lines.reversed().stream().limit(most).toList(), room).reversed();
+    private static List<Line> tail(List<Line> lines, int most, int remaining) {
+        return within(lines.reversed().stream().limit(most).toList(), remaining).reversed();
     }
 
     private static Line gutter(String line) {

@@ -68,12 +68,14 @@ public record Line(List<Span> spans) {
             return this;
         }
         var kept = new ArrayList<Span>();
-        var room = most;
+        var remaining = most;
         for (var span : spans) {
-            var text = span.text().length() <= room - 6 ? span.text() : Escaped.cut(span.text() + "      ", room);
+            var text = span.text().length() <= remaining - 6
+                    ? span.text()
+                    : Escaped.cut(span.text() + "      ", remaining);
             kept.add(new Span(text, span.style()));
-            room -= text.length();
-            if (room <= 6) {
+            remaining -= text.length();
+            if (remaining <= 6) {
                 break;
             }
         }

@@ -23,25 +23,25 @@ public record StepLines(List<Line> lines, int hidden) {
 
     /// Within so many characters, no line longer than `longest`: with the ways back, else without those that can
     /// be taken for granted, else the first that fit and a line that counts the others.
-    public static StepLines of(Card card, int room, int longest) {
-        return of(card, room, longest, Line::length);
+    public static StepLines of(Card card, int remaining, int longest) {
+        return of(card, remaining, longest, Line::length);
     }
 
     /// The same, for a chat in which a line takes more room than its letters.
-    public static StepLines of(Card card, int room, int longest, ToIntFunction<Line> length) {
+    public static StepLines of(Card card, int remaining, int longest, ToIntFunction<Line> length) {
         var full = all(card, true);
-        if (count(full, room, longest, length) == full.size()) {
+        if (count(full, remaining, longest, length) == full.size()) {
             return new StepLines(full, 0);
         }
         var brief = all(card, false);
-        return count(brief, room, longest, length) == brief.size()
+        return count(brief, remaining, longest, length) == brief.size()
                 ? new StepLines(brief, 0)
-                : cut(card, brief, count(brief, room - REST, longest, length));
+                : cut(card, brief, count(brief, remaining - REST, longest, length));
     }
 
     /// How many of the first have room.
-    private static int count(List<Line> lines, int room, int longest, ToIntFunction<Line> length) {
-        var left = room;
+    private static int count(List<Line> lines, int remaining, int longest, ToIntFunction<Line> length) {
+        var left = remaining;
         for (var at = 0; at < lines.size(); at++) {
             var taken = length.applyAsInt(lines.get(at));
             left -= taken + 1;

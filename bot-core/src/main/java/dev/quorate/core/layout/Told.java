@@ -103,11 +103,11 @@ public final class Told {
     }
 
     private static Sheet columns(List<Line> head, List<Line> lines, Budget budget) {
-        var room = budget.message() - Line.characters(head) - 200;
+        var remaining = budget.message() - Line.characters(head) - 200;
         var kept = new ArrayList<Line>();
         for (var line : lines) {
-            room -= line.length() + 1;
-            if (room < 0 || line.length() > budget.line()) {
+            remaining -= line.length() + 1;
+            if (remaining < 0 || line.length() > budget.line()) {
                 break;
             }
             kept.add(line);

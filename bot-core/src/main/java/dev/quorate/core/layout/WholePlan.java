@@ -38,12 +38,12 @@ public final class WholePlan {
     /// As texts of at most so many characters, for a chat that does not show the file. Each says which part it is, and
     /// a line that is longer than a text goes on in the next.
     public static List<String> parts(Card card, int most) {
-        var room = most - HEADING;
+        var remaining = most - HEADING;
         var parts = new ArrayList<StringBuilder>();
         parts.add(new StringBuilder());
         for (var line : document(card).text().stripTrailing().split("\n", -1)) {
-            for (var piece : pieces(line, room)) {
-                if (parts.getLast().length() + piece.length() >= room) {
+            for (var piece : pieces(line, remaining)) {
+                if (parts.getLast().length() + piece.length() >= remaining) {
                     parts.add(new StringBuilder());
                 }
                 parts.getLast().append('\n').append(piece);
@@ -57,8 +57,8 @@ public final class WholePlan {
     }
 
     /// Lines are cut between characters, never in the middle of one.
-    private static List<String> pieces(String line, int room) {
-        var longest = room / 2;
+    private static List<String> pieces(String line, int remaining) {
+        var longest = remaining / 2;
         var pieces = new ArrayList<String>();
         var from = 0;
         while (line.length() - from > longest) {

@@ -42,8 +42,8 @@ public final class QuorumPicture {
 
     private static void head(Canvas canvas, Timeline story) {
         var plan = story.plan();
-        var room = (canvas.width() - 2 * MARGIN) / (6 * 3);
-        canvas.text(MARGIN, MARGIN, within(plan.title(), room), 3, Canvas.BLACK);
+        var remaining = (canvas.width() - 2 * MARGIN) / (6 * 3);
+        canvas.text(MARGIN, MARGIN, within(plan.title(), remaining), 3, Canvas.BLACK);
         var about = "run " + story.progress().run() + ", plan " + plan.digest().brief() + ", "
                 + story.progress().state().word();
         canvas.text(MARGIN, MARGIN + 38, about, 2, Canvas.BLACK);

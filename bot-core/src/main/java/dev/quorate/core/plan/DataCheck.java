@@ -50,8 +50,7 @@ public sealed interface DataCheck extends Check {
     }
 
     /// None of the others holds more. Asked while etcd is held down everywhere, for only then can each log be read to
-    /// its
-    /// end; a member that runs does not tell what it has not committed.
+    /// its end; a member that runs does not tell what it has not committed.
     record HoldsMost(Address host, List<Address> others) implements DataCheck {
         public HoldsMost {
             others = List.copyOf(others);

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.regex.Pattern;
 
 /// A settings file as everybody in a room may read it. Where etcd has a configuration file of its own, ours is a copy
-/// of
-/// that with other bootstrap keys: of the host's own keys the names are shown, of its comments nothing. The file itself
-/// is in the record, and its SHA-256 after the step.
+/// of that with other bootstrap keys: of the host's own keys the names are shown, of its comments nothing. The file
+/// itself is in the record, and its SHA-256 after the step.
 final class ShownSettings {
     /// What a plan sets: variables in a file that is all ours, and the keys that begin a member.
     private static final Pattern OURS =

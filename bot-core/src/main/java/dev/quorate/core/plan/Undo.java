@@ -16,8 +16,7 @@ public sealed interface Undo {
         }
 
         /// The actions for a cluster that looks like this. A member is not started if it has more than the cluster, or
-        /// if its
-        /// data cannot be read: the others would overwrite it. Its unit is unmasked and stays stopped.
+        /// if its data cannot be read: the others would overwrite it. Its unit is unmasked and stays stopped.
         public List<Action> actionsIn(ClusterState seen) {
             return seen.health() instanceof ClusterHealth.Clear health
                     ? actions.stream()

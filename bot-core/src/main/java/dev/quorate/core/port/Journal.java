@@ -14,9 +14,9 @@ public interface Journal {
     /// Appends after the given sequence (0 for the first event of a run). Somebody else's event in that
     /// place is a JournalException: two walkers on one run must not both go on.
     ///
-    /// The letters are in the outbox exactly if the event is on record, so that nothing that happened goes untold
-    /// and nothing is told that did not.
-    Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters);
+    /// The outbox entries are in the outbox exactly if the event is on record, so that nothing that happened goes
+    /// untold and nothing is told that did not.
+    Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters);
 
     /// What is written to chats that can be away about an event that has just been put on record.
     interface Letters {
@@ -25,8 +25,8 @@ public interface Journal {
     }
 
     /// An event that nobody is written to about.
-    default Entry append(RunId run, long behind, Instant at, RunEvent event) {
-        return append(run, behind, at, event, _ -> List.of());
+    default Entry append(RunId run, long after, Instant at, RunEvent event) {
+        return append(run, after, at, event, _ -> List.of());
     }
 
     /// The events of a run in order; empty for a run that is not known.

@@ -16,13 +16,13 @@ public interface Outbox {
     record Outgoing(Place place, Notice notice) {}
 
     /// One that waits. Numbers grow and are never used again.
-    record Letter(long number, Instant at, Outgoing outgoing) {}
+    record OutboxEntry(long number, Instant at, Outgoing outgoing) {}
 
     /// Durable when it returns.
     void put(Instant at, List<Outgoing> outgoing);
 
     /// The oldest ones for this chat after `number`, in order, at most so many.
-    List<Letter> waiting(String chat, long number, int atMost);
+    List<OutboxEntry> waiting(String chat, long number, int atMost);
 
     /// The chat has these. What its adapter must know about them later (the id of a message it posted) is
     /// remembered in the same write; a value for a key that has one replaces it.
@@ -35,7 +35,7 @@ public interface Outbox {
     /// What `delivered` remembered of this chat under the key.
     Optional<String> memo(String chat, String key);
 
-    /// Whether the letters are for this bot to bring, now: a bot that was held up may find that another has taken over.
-    /// Asked before each call to a chat, so it is answered at once and without the store.
+    /// Whether the outbox entries are for this bot to bring, now: a bot that was held up may find that another has
+    /// taken over. Asked before each call to a chat, so it is answered at once and without the store.
     boolean isOurs();
 }

@@ -5,8 +5,7 @@ import dev.quorate.core.cluster.Sighting;
 import java.util.Optional;
 
 /// How far the data of each cluster went when this bot saw it, kept over its restarts. It is a memory aid beside the
-/// record:
-/// where it cannot be kept, it is missing, and nothing waits for it.
+/// record: where it cannot be kept, it is missing, and nothing waits for it.
 public interface Sightings {
     Sightings NONE = new Sightings() {
         @Override

@@ -50,7 +50,7 @@ final class Assignments {
     }
 
     static @Nullable Span named(String text, int at) {
-        if (at > 0 && isNamePart(text.charAt(at - 1)) && !Scan.isBehindEscape(text, at)) {
+        if (at > 0 && isNamePart(text.charAt(at - 1)) && !Scan.isAfterEscape(text, at)) {
             return null;
         }
         var nameEnd = Scan.skip(text, at, Assignments::isNamePart);
@@ -72,8 +72,7 @@ final class Assignments {
                         && HARMLESS_ENDS.stream().noneMatch(plain::endsWith);
     }
 
-    /// After `=`, `:` or `=>` with quotes, blanks and the begin of a list around them; after a blank only for a flag
-    /// of
+    /// After `=`, `:` or `=>` with quotes, blanks and the begin of a list around them; after a blank only for a flag of
     /// a command line. What is hidden already begins as a list does.
     private static int valueStart(String text, int nameEnd, boolean flag) {
         var at = Scan.skip(text, nameEnd, c -> Scan.isBlank(c) || isQuote(c));

@@ -15,7 +15,7 @@ final class Base64Text {
 
     static @Nullable Span secret(String text, int at) {
         // Nearly every word is none: its first characters say so.
-        if (!isText(text, at) || (at > 0 && isDigit(text.charAt(at - 1)) && !Scan.isBehindEscape(text, at))) {
+        if (!isText(text, at) || (at > 0 && isDigit(text.charAt(at - 1)) && !Scan.isAfterEscape(text, at))) {
             return null;
         }
         var end = Scan.skip(text, at, Base64Text::isDigit);

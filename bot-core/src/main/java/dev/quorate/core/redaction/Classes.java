@@ -69,7 +69,7 @@ final class Classes {
                 wasWord = false;
                 continue;
             }
-            var begins = !wasWord || (at > 1 && Scan.isBehindEscape(text, at));
+            var begins = !wasWord || (at > 1 && Scan.isAfterEscape(text, at));
             wasWord = Scan.isTokenPart(c);
             var span = begins ? ask(atWords[c], text, at) : null;
             if (span == null) {

@@ -21,8 +21,7 @@ final class Forms {
     private Forms() {}
 
     /// Each form with the secret that it is one of. Of a text of several lines each line is a secret, but for those
-    /// that
-    /// say what kind of text it is.
+    /// that say what kind of text it is.
     static Map<String, String> of(String secret) {
         var lines = secret.strip().lines().map(String::strip).toList();
         var forms = new LinkedHashMap<String, String>();

@@ -15,13 +15,11 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /// Hides secrets in text from hosts, from etcd and from ourselves. What is hidden leaves `[redacted:class:h4]`; the
-/// four
-/// digits come from a keyed hash whose key dies with the process, so that equal secrets can be told to be equal and
-/// nothing else.
+/// four digits come from a keyed hash whose key dies with the process, so that equal secrets can be told to be equal
+/// and nothing else.
 ///
 /// Our own secrets are found by what they are, everything else by what it looks like. What is hidden once stays as it
-/// is
-/// when it comes here again. Any number of threads may use it.
+/// is when it comes here again. Any number of threads may use it.
 public final class Redaction {
     private static final int LONGEST_QUOTE = 300;
     private static final int MOST_LINES = 3;

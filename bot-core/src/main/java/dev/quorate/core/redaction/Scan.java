@@ -21,7 +21,7 @@ final class Scan {
     }
 
     /// Whether what stands before is no word, but a line break or a tab as JSON writes it: `\n`, `\t`.
-    static boolean isBehindEscape(String text, int at) {
+    static boolean isAfterEscape(String text, int at) {
         return at > 1 && text.charAt(at - 2) == '\\' && "nrtbf".indexOf(text.charAt(at - 1)) >= 0;
     }
 

@@ -24,9 +24,9 @@ final class Unseen {
     private static String stripped(String text, int from) {
         var seen = new StringBuilder(text.length()).append(text, 0, from);
         for (var at = from; at < text.length(); ) {
-            var behind = Ansi.end(text, at);
-            if (behind > at) {
-                at = behind;
+            var after = Ansi.end(text, at);
+            if (after > at) {
+                at = after;
                 continue;
             }
             var c = text.codePointAt(at);

@@ -30,7 +30,7 @@ final class UrlSecrets {
     private UrlSecrets() {}
 
     static @Nullable Span userInfo(String text, int at) {
-        var start = behind(text, at, "://");
+        var start = after(text, at, "://");
         if (start < 0 || text.startsWith(Classes.HIDDEN, start)) {
             return null;
         }
@@ -42,7 +42,7 @@ final class UrlSecrets {
 
     static @Nullable Span path(String text, int at) {
         for (var path : PATHS) {
-            var start = behind(text, at, path.getKey());
+            var start = after(text, at, path.getKey());
             if (start >= 0) {
                 return token(text, start, path.getValue());
             }
@@ -52,7 +52,7 @@ final class UrlSecrets {
 
     /// The public service, with or without a scheme before it.
     static @Nullable Span discovery(String text, int at) {
-        var start = behind(text, at, DISCOVERY);
+        var start = after(text, at, DISCOVERY);
         return start < 0 ? null : token(text, start, "discovery");
     }
 
@@ -63,7 +63,7 @@ final class UrlSecrets {
     }
 
     /// After the pattern, in which `*` is some digits; -1 where it is not there.
-    private static int behind(String text, int from, String pattern) {
+    private static int after(String text, int from, String pattern) {
         var at = from;
         for (var i = 0; i < pattern.length(); i++) {
             var wanted = pattern.charAt(i);

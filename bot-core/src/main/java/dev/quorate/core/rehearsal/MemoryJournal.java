@@ -30,13 +30,13 @@ public final class MemoryJournal implements Journal {
     }
 
     @Override
-    public synchronized Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
+    public synchronized Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
         var entries = runs.getOrDefault(run, List.of());
-        if (entries.size() != behind) {
-            throw new JournalException("run " + run + " has " + entries.size() + " events; event " + (behind + 1)
+        if (entries.size() != after) {
+            throw new JournalException("run " + run + " has " + entries.size() + " events; event " + (after + 1)
                     + " cannot be the next one");
         }
-        var entry = new Entry(run, behind + 1, at, event);
+        var entry = new Entry(run, after + 1, at, event);
         var more = new ArrayList<>(entries);
         more.add(entry);
         runs.put(run, List.copyOf(more));

@@ -10,26 +10,26 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Letters in memory, by chat.
+/// Outbox entries in memory, by chat.
 public final class MemoryOutbox implements Outbox {
-    private final Map<String, NavigableMap<Long, Letter>> letters = new HashMap<>();
+    private final Map<String, NavigableMap<Long, OutboxEntry>> entries = new HashMap<>();
     private final Map<String, Map<String, String>> memos = new HashMap<>();
     private long last;
 
     @Override
     public synchronized void put(Instant at, List<Outgoing> outgoing) {
-        outgoing.forEach(one -> of(one.place().chat()).put(++last, new Letter(last, at, one)));
+        outgoing.forEach(one -> of(one.place().chat()).put(++last, new OutboxEntry(last, at, one)));
     }
 
     @Override
-    public synchronized List<Letter> waiting(String chat, long number, int atMost) {
-        var oldest = new ArrayList<Letter>();
+    public synchronized List<OutboxEntry> waiting(String chat, long number, int atMost) {
+        var oldest = new ArrayList<OutboxEntry>();
         // A stream would count all that wait first, one by one.
-        for (var letter : of(chat).tailMap(number, false).values()) {
+        for (var entry : of(chat).tailMap(number, false).values()) {
             if (oldest.size() == atMost) {
                 break;
             }
-            oldest.add(letter);
+            oldest.add(entry);
         }
         return List.copyOf(oldest);
     }
@@ -53,8 +53,8 @@ public final class MemoryOutbox implements Outbox {
         return Optional.ofNullable(memos.getOrDefault(chat, Map.of()).get(key));
     }
 
-    private NavigableMap<Long, Letter> of(String chat) {
-        return letters.computeIfAbsent(chat, _ -> new TreeMap<>());
+    private NavigableMap<Long, OutboxEntry> of(String chat) {
+        return entries.computeIfAbsent(chat, _ -> new TreeMap<>());
     }
 
     @Override

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /// What the guards say of each size of a cluster, one test for each cell. Voter 1 leads, the last ones are dead, and
-/// the
-/// healthy one that is stopped or removed is a follower.
+/// the healthy one that is stopped or removed is a follower.
 ///
 /// - `V,H`: voters and how many of them are healthy; `Q`, `S`: quorum and tolerance
 /// - `ok -> V2 S0`: the guard lets it happen; what is left. Of a stop: the tolerance while it is stopped; S0

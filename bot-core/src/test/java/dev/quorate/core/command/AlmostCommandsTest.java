@@ -99,7 +99,7 @@ final class AlmostCommandsTest {
     }
 
     @Test
-    void a_clause_takes_all_words_behind_it_and_may_be_left_out() {
+    void a_clause_takes_all_words_after_it_and_may_be_left_out() {
         assertThat(GRAMMAR.parse("recover cluster from node1 LOST node2, node3 because it burns"))
                 .isEqualTo(recovery(
                         Map.of(
@@ -156,7 +156,7 @@ final class AlmostCommandsTest {
 
     /// Two thousand characters count, and the second half of the last one never stands or falls alone.
     @Test
-    void a_line_is_cut_behind_its_last_whole_character() {
+    void a_line_is_cut_after_its_last_whole_character() {
         var start = "deny 7f3a because ";
         var room = 2_000 - start.length();
         assertThat(reason(start + "x".repeat(room + 1))).isEqualTo("x".repeat(room));

@@ -33,7 +33,7 @@ record FailingOutbox(Outbox outbox, Predicate<String> unread, Consumer<Runnable>
     }
 
     @Override
-    public List<Letter> waiting(String chat, long number, int atMost) {
+    public List<OutboxEntry> waiting(String chat, long number, int atMost) {
         return outbox.waiting(chat, number, atMost);
     }
 

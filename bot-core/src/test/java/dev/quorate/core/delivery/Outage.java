@@ -16,7 +16,7 @@ public final class Outage {
     private static final int CHANNELS = 10;
     private static final int HOUR = 3_600_000;
 
-    /// In each channel: 5 letters a second, whatever the length of the steps.
+    /// In each channel: 5 outbox entries a second, whatever the length of the steps.
     private static final int LETTERS = 18_000;
 
     private final VirtualPost post;
@@ -38,8 +38,8 @@ public final class Outage {
         return new Outage(new VirtualPost(), stepSeconds, 1);
     }
 
-    /// All 180,000 letters are told within five minutes, once and in order, with one report for each channel. How
-    /// long it took after the hour.
+    /// All 180,000 outbox entries are told within five minutes, once and in order, with one report for each channel.
+    /// How long it took after the hour.
     public Duration isCaughtUp() {
         post.chat.script(
                 _ -> post.clock.now().isBefore(VirtualPost.START.plusMillis(HOUR)) ? Fate.UNREACHED : Fate.WELL);
@@ -113,12 +113,12 @@ public final class Outage {
                 .toList();
         for (var i = 0; i < LETTERS; i++) {
             for (var story : stories) {
-                letter(story, i, 200L * (i - i % atOnce) + 1, 5 * stepSeconds);
+                entry(story, i, 200L * (i - i % atOnce) + 1, 5 * stepSeconds);
             }
         }
     }
 
-    private static void letter(Story story, int i, long millis, int each) {
+    private static void entry(Story story, int i, long millis, int each) {
         var step = i / each + 1;
         var at = i % each;
         if (at == 0) {

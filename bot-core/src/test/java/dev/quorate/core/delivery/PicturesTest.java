@@ -85,8 +85,8 @@ final class PicturesTest {
         }
 
         @Override
-        public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
-            return journal.append(run, behind, at, event, letters);
+        public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters entries) {
+            return journal.append(run, behind, at, event, entries);
         }
 
         @Override

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 /// What stands in the chat against what was written: everything is there, once, and in order.
 final class Reckoning {
     private final List<Standing> standing;
-    private final List<Outgoing> letters;
+    private final List<Outgoing> entries;
     private final String what;
 
     private Reckoning(VirtualPost post, String what) {
         standing = post.chat.standing();
-        letters = post.outbox.all();
+        entries = post.outbox.all();
         this.what = what;
     }
 
@@ -36,23 +36,23 @@ final class Reckoning {
 
     private static List<String> channels(VirtualPost post) {
         return post.outbox.all().stream()
-                .map(letter -> Threads.channel(letter.place()))
+                .map(entry -> Threads.channel(entry.place()))
                 .distinct()
                 .toList();
     }
 
     private static List<RunId> runs(VirtualPost post) {
         return post.outbox.all().stream()
-                .flatMap(letter -> Threads.run(letter.notice()).stream())
+                .flatMap(entry -> Threads.run(entry.notice()).stream())
                 .distinct()
                 .toList();
     }
 
-    /// Lines are those texts that a letter has; a message may hold several.
+    /// Lines are those texts that an outbox entry has; a message may hold several.
     private void lines(String channel) {
-        var written = letters.stream()
-                .filter(letter -> Threads.channel(letter.place()).equals(channel))
-                .map(letter -> letter.notice())
+        var written = entries.stream()
+                .filter(entry -> Threads.channel(entry.place()).equals(channel))
+                .map(entry -> entry.notice())
                 .filter(notice -> !(notice instanceof Notice.CardShown) && !(notice instanceof Notice.HostLines))
                 .map(Notice::text)
                 .toList();
@@ -65,8 +65,8 @@ final class Reckoning {
     }
 
     private void card(RunId run) {
-        var shown = letters.stream()
-                .map(letter -> letter.notice())
+        var shown = entries.stream()
+                .map(entry -> entry.notice())
                 .filter(notice -> notice instanceof Notice.CardShown(var card)
                         && card.run().equals(run))
                 .map(notice -> ((Notice.CardShown) notice).card().last())
@@ -84,8 +84,8 @@ final class Reckoning {
     }
 
     private void logs(RunId run) {
-        var written = letters.stream()
-                .map(letter -> letter.notice())
+        var written = entries.stream()
+                .map(entry -> entry.notice())
                 .filter(notice ->
                         notice instanceof Notice.HostLines heard && heard.run().equals(run))
                 .flatMap(notice -> ((Notice.HostLines) notice).lines().stream())

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What is owed without a letter that would say so, a reminder or a picture, is owed by the next process too.
+/// What is owed without an outbox entry that would say so, a reminder or a picture, is owed by the next process too.
 final class RestartTest {
-    /// The journal tells of the run what the letters tell.
+    /// The journal tells of the run what the outbox entries tell.
     private static final RunId RUN = new RunId("run-1");
 
     private static final Duration HALF_TIME = Duration.ofSeconds(450);

@@ -20,8 +20,8 @@ final class UnreadMemosTest {
         }
     }
 
-    /// How many reads there were. What is late is asked for when a channel has its first letter, by who sorts and not
-    /// by who sends, and does not count.
+    /// How many reads there were. What is late is asked for when a channel has its first outbox entry, by who sorts and
+    /// not by who sends, and does not count.
     private static int told(int fatal) {
         var kept = new MemoryJournal().store();
         var reads = new AtomicInteger();

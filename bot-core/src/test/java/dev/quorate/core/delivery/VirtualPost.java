@@ -35,7 +35,7 @@ final class VirtualPost {
     final SettableClock clock = new SettableClock(START);
     private final Clock steady = clock.steady();
     final ScriptedClient chat = new ScriptedClient(steady);
-    final LetterBox outbox;
+    final RecordingOutbox outbox;
     final Journal journal;
     private final Spool spool;
     final PlainRendering rendering = new PlainRendering();
@@ -50,7 +50,7 @@ final class VirtualPost {
     }
 
     VirtualPost(Store store) {
-        outbox = new LetterBox(store.outbox());
+        outbox = new RecordingOutbox(store.outbox());
         spool = store.spool();
         journal = store.journal();
         mailroom = restarted();
@@ -85,8 +85,8 @@ final class VirtualPost {
         var end = START.plus(atMost);
         while (true) {
             var next = turns.values().stream().min(Instant::compareTo).orElse(Turn.NEVER);
-            var letter = plan.isEmpty() ? Turn.NEVER : plan.getFirst().at();
-            var when = Turn.sooner(next, letter);
+            var entry = plan.isEmpty() ? Turn.NEVER : plan.getFirst().at();
+            var when = Turn.sooner(next, entry);
             if (when.isAfter(end)) {
                 return;
             }
@@ -94,7 +94,7 @@ final class VirtualPost {
                 clock.advance(Duration.between(steady.now(), when));
             }
             try {
-                if (!letter.isAfter(next)) {
+                if (!entry.isAfter(next)) {
                     write();
                 } else {
                     turn(next);

@@ -86,7 +86,7 @@ final class HostLogBatchesTest {
     }
 
     @Test
-    void what_comes_behind_the_end_goes_nowhere() {
+    void what_comes_after_the_end_goes_nowhere() {
         say(0, 3_000);
         listening.close();
         say(3_000, 3_100);

@@ -21,7 +21,7 @@ final class PublishErrorsTest {
     }
 
     @Test
-    void it_is_said_now_and_then_and_not_behind_each() {
+    void it_is_said_now_and_then_and_not_after_each() {
         var errors = new PublishErrors();
         var all = errors.explained(Collections.nCopies(15, OLD));
         assertThat(Collections.frequency(all, PublishErrors.NO_FAULT)).isEqualTo(2);

@@ -71,8 +71,8 @@ final class Planted {
     }
 
     /// Bare, among words, in JSON, in JSON within a string and after its line break, in color, in base64.
-    private Logged framed(Kind kind, String before, String secret, String behind) {
-        var text = before + secret + behind;
+    private Logged framed(Kind kind, String before, String secret, String after) {
+        var text = before + secret + after;
         return switch (random.nextInt(6)) {
             case 0 -> logged(kind, text, secret);
             case 1 -> logged(kind, "2026-11-22 error: peer said " + text + " and left", secret);
@@ -82,7 +82,7 @@ final class Planted {
                 logged(
                         kind,
                         "\u001b[31m" + before + "\u001b[1m" + secret.charAt(0) + "\u001b[0m" + secret.substring(1)
-                                + behind,
+                                + after,
                         secret.substring(1));
             default -> {
                 var encoded = base64("found " + text + " there");

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// 100,000 lines that hosts really logged, and among them about one in ten with a made-up secret of some class
-/// somewhere
-/// in it: bare, in JSON, in JSON within a string, in color, in base64. The figures go to docs/measurements.md.
+/// somewhere in it: bare, in JSON, in JSON within a string, in color, in base64. The figures go to
+/// docs/measurements.md.
 final class RedactionRecallTest {
     private static final int LINES = 100_000;
     private static final int SEED = 31;

@@ -332,7 +332,7 @@ class DriftTest {
     }
 
     @Test
-    void a_cluster_that_had_no_quorum_may_have_one_behind_the_first_start_and_its_hosts_are_as_they_were() {
+    void a_cluster_that_had_no_quorum_may_have_one_after_the_first_start_and_its_hosts_are_as_they_were() {
         var lost = Scene.of(3)
                 .reading(1, new EndpointView.NotCurrent("no quorum"))
                 .silent(2)

@@ -39,7 +39,7 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
     }
 
     private static final class Reading {
-        private static final Pattern BLANK_BEHIND_BACKSLASH = Pattern.compile(".*\\\\[ \t]+");
+        private static final Pattern BLANK_AFTER_BACKSLASH = Pattern.compile(".*\\\\[ \t]+");
 
         private final List<Entry> entries = new ArrayList<>();
         private final List<Fault> faults = new ArrayList<>();
@@ -60,7 +60,7 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
             if (!continues) {
                 begin = line;
             }
-            if (BLANK_BEHIND_BACKSLASH.matcher(raw).matches()) {
+            if (BLANK_AFTER_BACKSLASH.matcher(raw).matches()) {
                 fault(line, "a blank after the backslash, so the line ends there", "remove the blank");
             } else if (beforeFlag && !endsInBackslash(text) && (continues || text.startsWith("Exec"))) {
                 text = asMeant(text);

@@ -27,10 +27,10 @@ final class HaltingJournal implements Journal {
     }
 
     @Override
-    public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
-        halts.at("before " + (behind + 1) + " " + words(event));
-        var entry = journal.append(run, behind, at, event, letters);
-        halts.at("after " + (behind + 1) + " " + words(event));
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
+        halts.at("before " + (after + 1) + " " + words(event));
+        var entry = journal.append(run, after, at, event, letters);
+        halts.at("after " + (after + 1) + " " + words(event));
         happened(entry);
         return entry;
     }

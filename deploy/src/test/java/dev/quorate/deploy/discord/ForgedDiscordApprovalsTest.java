@@ -11,7 +11,7 @@ final class ForgedDiscordApprovalsTest {
     private static final int ATTEMPTS = Integer.getInteger("quorate.forged", 3_000);
 
     @Test
-    void none_of_thousands_counts_and_the_honest_one_behind_them_does() throws Exception {
+    void none_of_thousands_counts_and_the_honest_one_after_them_does() throws Exception {
         try (var trial = DiscordTrial.opened()) {
             new ForgedApprovals(trial, 20_261_124).tried(ATTEMPTS);
             assertThat(trial.discord().invalidRequests())

@@ -20,7 +20,7 @@ public record KeptOutbox(Outbox outbox, List<Outgoing> kept) implements Outbox {
     }
 
     @Override
-    public List<Letter> waiting(String chat, long number, int atMost) {
+    public List<OutboxEntry> waiting(String chat, long number, int atMost) {
         return outbox.waiting(chat, number, atMost);
     }
 

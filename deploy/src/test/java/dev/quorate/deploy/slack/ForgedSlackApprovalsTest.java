@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 /// Approvals that must not count, as they come through Slack's own socket.
 final class ForgedSlackApprovalsTest {
     @Test
-    void none_of_ten_thousand_counts_and_the_honest_one_behind_them_does() throws Exception {
+    void none_of_ten_thousand_counts_and_the_honest_one_after_them_does() throws Exception {
         try (var stage = Stage.opened()) {
             new ForgedApprovals(stage, 20_261_122).tried(10_000);
         }

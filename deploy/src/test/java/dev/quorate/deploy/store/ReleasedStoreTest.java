@@ -81,7 +81,7 @@ final class ReleasedStoreTest {
                 .allSatisfy(run -> assertThat(journal.entries(run)).isNotEmpty());
         assertThat(journal.outbox().waiting("slack", 0, 1000))
                 .hasSize(112)
-                .extracting(Outbox.Letter::outgoing)
+                .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(letter -> letter.notice() instanceof Notice.Broken);
         try (var _ = ReleasedStore.served(folder, journal.store())) {
             awaits(journal, "prod-eu", RunState.DONE);

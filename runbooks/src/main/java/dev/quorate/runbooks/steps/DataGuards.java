@@ -55,8 +55,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
     }
 
     /// Whether the others lack what this healthy voter has, or disagree about what is right. One that merely has less
-    /// than
-    /// a majority that agrees may leave.
+    /// than a majority that agrees may leave.
     public Optional<Refusal> unlike(Member leaves) {
         return leaves.voter()
                         && DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different

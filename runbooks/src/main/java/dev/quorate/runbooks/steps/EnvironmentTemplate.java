@@ -96,13 +96,13 @@ record EnvironmentTemplate(Refusals refusals, Address at, HostView.UnitFacts uni
                 .toString();
     }
 
-    private static String lines(SortedMap<String, String> settings, String before, String behind) {
+    private static String lines(SortedMap<String, String> settings, String before, String after) {
         var text = new StringBuilder();
         settings.forEach((key, value) -> text.append(before)
                 .append(key)
                 .append('=')
                 .append(value)
-                .append(behind)
+                .append(after)
                 .append('\n'));
         return text.toString();
     }

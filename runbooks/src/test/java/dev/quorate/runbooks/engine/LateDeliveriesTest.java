@@ -89,7 +89,7 @@ final class LateDeliveriesTest {
     }
 
     @Test
-    void an_approval_that_comes_behind_a_denial_which_was_said_later_starts_nothing() throws Exception {
+    void an_approval_that_comes_after_a_denial_which_was_said_later_starts_nothing() throws Exception {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
             var approval = room.said("bob", "approve " + plan, Manner.ADDRESSED);

@@ -125,7 +125,7 @@ class RecoverTroubleTest {
     }
 
     @Test
-    void until_the_drop_in_is_gone_an_abort_goes_back_behind_the_lone_start() throws InterruptedException {
+    void until_the_drop_in_is_gone_an_abort_goes_back_after_the_lone_start() throws InterruptedException {
         try (var bot = loneSurvivor()) {
             bot.interceptor.before("RemoveDropIn", () -> bot.stops("bob"));
             bot.runs(ASK);

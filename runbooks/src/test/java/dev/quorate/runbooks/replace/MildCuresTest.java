@@ -28,8 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A member is down and no replacement is the answer: something milder heals it, or a new member would fail of the
-/// same.
-/// The sentences are in `golden/mild-cures.txt`.
+/// same. The sentences are in `golden/mild-cures.txt`.
 class MildCuresTest {
     private static final String REPLACING = "replace member 10.0.1.2";
 

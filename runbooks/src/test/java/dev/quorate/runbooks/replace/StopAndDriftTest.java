@@ -109,7 +109,7 @@ class StopAndDriftTest {
 
     /// The log of a removed member is not put back: etcd with it says READY and exits.
     @Test
-    void an_abort_behind_it_goes_back_to_it_and_says_what_is_left() throws InterruptedException {
+    void an_abort_after_it_goes_back_to_it_and_says_what_is_left() throws InterruptedException {
         try (var bot = new RehearsalBot(3)) {
             bot.cluster.kill(2);
             var old = bot.cluster.memberOn(2);

@@ -186,8 +186,7 @@ final class Members {
     }
 
     /// Does what Quorate planned or advised, with etcd at its worst: a leader overwrites a member that has more than it
-    /// has
-    /// (etcd-io/etcd#12227).
+    /// has (etcd-io/etcd#12227).
     void atWorst(Runnable advised) {
         overwrites = true;
         advised.run();

@@ -75,7 +75,7 @@ class ShrinkTroubleTest {
     }
 
     @Test
-    void a_host_that_is_lost_behind_the_removal_leaves_its_fence_to_a_person() throws InterruptedException {
+    void a_host_that_is_lost_after_the_removal_leaves_its_fence_to_a_person() throws InterruptedException {
         try (var bot = following(4)) {
             bot.interceptor.before("Disable", () -> bot.cluster.powerOff(2));
             bot.runs(ASK);
@@ -94,7 +94,7 @@ class ShrinkTroubleTest {
 
     /// It was unmasked, enabled and started again with its old log.
     @Test
-    void an_abort_behind_the_removal_does_not_start_again_what_was_removed() throws InterruptedException {
+    void an_abort_after_the_removal_does_not_start_again_what_was_removed() throws InterruptedException {
         try (var bot = following(5)) {
             bot.interceptor.before("SetAside", () -> bot.stops("bob"));
             bot.runs(ASK);

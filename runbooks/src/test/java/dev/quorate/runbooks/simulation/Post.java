@@ -3,7 +3,7 @@ package dev.quorate.runbooks.simulation;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.run.Entry;
@@ -68,7 +68,7 @@ final class Post implements ChatPort.Mailed {
         }
     }
 
-    private void show(Letter letter) {
+    private void show(OutboxEntry letter) {
         if (letter.number() <= last) {
             throw new Broken("letter " + letter.number() + " came after " + last);
         }

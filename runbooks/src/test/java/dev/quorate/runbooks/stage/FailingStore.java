@@ -123,7 +123,7 @@ public final class FailingStore implements Journal, Outbox, Inbox {
     }
 
     @Override
-    public List<Letter> waiting(String chat, long number, int atMost) {
+    public List<OutboxEntry> waiting(String chat, long number, int atMost) {
         return store.outbox().waiting(chat, number, atMost);
     }
 

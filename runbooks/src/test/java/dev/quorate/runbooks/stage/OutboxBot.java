@@ -12,7 +12,7 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.People;
 import dev.quorate.core.port.Store;
@@ -228,7 +228,7 @@ public final class OutboxBot implements ChatPort.Mailed, People, AutoCloseable {
 
     public List<Outgoing> letters() {
         return journal.store().outbox().waiting(chat(), 0, 10_000).stream()
-                .map(Letter::outgoing)
+                .map(OutboxEntry::outgoing)
                 .toList();
     }
 

@@ -10,7 +10,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryJournal;
@@ -176,7 +176,7 @@ public final class ThreeChatBot implements AutoCloseable {
                         .map(told -> new Outgoing(told.place(), told.notice()))
                         .toList()
                 : journal.store().outbox().waiting(chat, 0, 10_000).stream()
-                        .map(Letter::outgoing)
+                        .map(OutboxEntry::outgoing)
                         .toList();
     }
 

@@ -281,7 +281,7 @@ final class ConsoleChatTest {
     }
 
     @Test
-    void a_fault_behind_the_ears_is_told_to_the_speaker_in_its_thread() throws Exception {
+    void a_fault_in_the_handler_is_told_to_the_speaker_in_its_thread() throws Exception {
         lodge.on("boom", (_, _) -> {
             throw new IllegalStateException("a bug");
         });

@@ -28,9 +28,9 @@ final class KeyPrint {
     }
 
     private static String print(Key key) {
-        var print = new StringBuilder(BEGIN).append(key.letter());
+        var print = new StringBuilder(BEGIN).append(key.entry());
         for (var more : key.with()) {
-            var distance = more - key.letter();
+            var distance = more - key.entry();
             print.append(distance < 0 ? " " : " +").append(distance);
         }
         return key.part().isEmpty()

@@ -33,7 +33,7 @@ final class Payloads {
         } else {
             body.put("content", KeyPrint.below(message.getContent(), key));
         }
-        return once(body, KeyPrint.nonce(channel, String.valueOf(key.letter()), key.part()));
+        return once(body, KeyPrint.nonce(channel, String.valueOf(key.entry()), key.part()));
     }
 
     /// What the edit does not name would stay as it was, buttons too. A message that is laid out in components

@@ -68,8 +68,9 @@ public final class CardMessage {
     private static Text text(Card card, Line title, boolean asks) {
         var heading = Markdown.of(Line.bold(title.plain()), MessageLimits.TITLE);
         var facts = Markdown.of(facts(card), MessageLimits.FACTS);
-        var room = MessageLimits.CARD - heading.length() - facts.length() - MessageLimits.SMALL_PRINT;
-        var steps = StepLines.of(card, room, room, line -> Markdown.of(line).length());
+        var remaining = MessageLimits.CARD - heading.length() - facts.length() - MessageLimits.SMALL_PRINT;
+        var steps = StepLines.of(
+                card, remaining, remaining, line -> Markdown.of(line).length());
         var small = Line.of(Escaped.label(smallPrint(card, steps.hidden() == 0, asks)));
         return new Text(
                 heading,

@@ -44,10 +44,10 @@ final class Markdown {
     }
 
     /// All of them, each cut shorter until they have room together.
-    static String of(List<Line> lines, int room) {
-        var each = room;
+    static String of(List<Line> lines, int remaining) {
+        var each = remaining;
         var text = text(lines, each);
-        while (text.length() > room && each > 40) {
+        while (text.length() > remaining && each > 40) {
             each = each * 3 / 4;
             text = text(lines, each);
         }

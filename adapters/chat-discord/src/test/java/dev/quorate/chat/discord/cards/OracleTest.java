@@ -67,7 +67,7 @@ final class OracleTest {
     }
 
     @Test
-    void bold_code_and_signs_behind_a_backslash_are_only_read() {
+    void bold_code_and_signs_after_a_backslash_are_only_read() {
         assertThat(Oracle.aliveIn("**a** `b*` \\*c\\* 02:11:40 \\# d (e) 3.4")).isEmpty();
         assertThat(Reading.of("**\\*a** `b\\` c\\_"))
                 .containsExactly(

@@ -138,8 +138,7 @@ public final class Stage {
     }
 
     /// How long people wait for an answer to what they press: 3 s in Discord. A test that is about what the bot
-    /// answers,
-    /// and not about how fast this machine is, allows more.
+    /// answers, and not about how fast this machine is, allows more.
     public void answerWithin(Duration limit) {
         synchronized (world) {
             world.answerWithin(limit);

@@ -15,7 +15,7 @@ final class KeyMetadata {
 
     static Message.Metadata of(Key key) {
         var more = String.join(" ", key.with().stream().map(String::valueOf).toList());
-        return new Message.Metadata(EVENT, Map.of("letter", key.letter(), "with", more, "part", key.part()));
+        return new Message.Metadata(EVENT, Map.of("letter", key.entry(), "with", more, "part", key.part()));
     }
 
     /// Empty for metadata that is not ours.

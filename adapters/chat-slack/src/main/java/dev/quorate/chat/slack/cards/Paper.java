@@ -96,16 +96,16 @@ final class Paper {
     private static List<List<Line>> pages(List<Line> lines) {
         var pages = new ArrayList<List<Line>>();
         var page = new ArrayList<Line>();
-        var room = MessageLimits.BLOCK;
+        var remaining = MessageLimits.BLOCK;
         for (var whole : lines) {
             var line = whole.within(MessageLimits.BLOCK - 1);
-            if (line.length() + 1 > room) {
+            if (line.length() + 1 > remaining) {
                 pages.add(List.copyOf(page));
                 page.clear();
-                room = MessageLimits.BLOCK;
+                remaining = MessageLimits.BLOCK;
             }
             page.add(line);
-            room -= line.length() + 1;
+            remaining -= line.length() + 1;
         }
         if (!page.isEmpty()) {
             pages.add(List.copyOf(page));

@@ -2,7 +2,7 @@ package dev.quorate.journal;
 
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Journal.JournalException;
-import dev.quorate.core.port.Outbox.Letter;
+import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.run.Place;
 import java.sql.ResultSet;
@@ -18,9 +18,9 @@ import org.jdbi.v3.core.Jdbi;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The tables of letters and memos and every statement on them, in the SQL that SQLite and PostgreSQL share.
-final class LetterTables {
-    private static final Logger LOG = LoggerFactory.getLogger(LetterTables.class);
+/// The tables of outbox entries and memos and every statement on them, in the SQL that SQLite and PostgreSQL share.
+final class OutboxTables {
+    private static final Logger LOG = LoggerFactory.getLogger(OutboxTables.class);
 
     /// Of the milliseconds in the numbers, which people see too: the later, the shorter.
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
@@ -29,11 +29,11 @@ final class LetterTables {
     private final Signatures signatures;
     private final StrictJson<Notice> json = new StrictJson<>(Notice.class, "the notice");
 
-    LetterTables(Jdbi database) {
+    OutboxTables(Jdbi database) {
         this(database, Signatures.none());
     }
 
-    LetterTables(Jdbi database, Signatures signatures) {
+    OutboxTables(Jdbi database, Signatures signatures) {
         this.database = database;
         this.signatures = signatures;
     }
@@ -89,10 +89,9 @@ final class LetterTables {
         rows.execute();
     }
 
-    /// So many new numbers; the one before the first of them.
-    ///
-    /// Chats know a message again by the number of its letter, and the count can fall back: a replica takes over
-    /// that lacks the last seconds, or a copy is restored. Time goes on, so numbers keep up with it.
+    /// So many new numbers; the one before the first of them. Chats know a message again by the number of its outbox
+    /// entry, and the count can fall back: a replica takes over that lacks the last seconds, or a copy is restored.
+    /// Time goes on, so numbers keep up with it.
     private static long taken(Handle transaction, Instant at, int count) {
         transaction
                 .createUpdate("""
@@ -113,7 +112,7 @@ final class LetterTables {
         return Duration.between(BEGINNING, at).toMillis();
     }
 
-    List<Letter> waiting(String chat, long number, int atMost) {
+    List<OutboxEntry> waiting(String chat, long number, int atMost) {
         return database.withHandle(handle -> handle.createQuery("""
             select chat, number, at, room, thread, body, mac from letter
             where chat = :chat and number > :number order by number limit :most\
@@ -121,19 +120,19 @@ final class LetterTables {
                 .bind("chat", chat)
                 .bind("number", number)
                 .bind("most", atMost)
-                .map((row, _) -> letter(row))
+                .map((row, _) -> entry(row))
                 .list());
     }
 
-    private Letter letter(ResultSet result) throws SQLException {
+    private OutboxEntry entry(ResultSet result) throws SQLException {
         var row = Row.of(result);
         var notice = notice(row, signatures.same(result.getString("mac"), row.signature(signatures)));
         var place = new Place(row.room(), row.thread());
-        return new Letter(row.number(), time(row.number(), row.at()), new Outgoing(place, notice));
+        return new OutboxEntry(row.number(), time(row.number(), row.at()), new Outgoing(place, notice));
     }
 
-    /// A letter that a newer version left, or that no bot wrote, says so itself: thrown here, it would hold up all
-    /// behind it for ever.
+    /// An outbox entry that a newer version left, or that no bot wrote, says so itself: thrown here, it would hold up
+    /// all behind it for ever.
     private Notice notice(Row row, boolean isSigned) {
         try {
             var notice = json.read(where(row.number()), row.body());
@@ -200,17 +199,17 @@ final class LetterTables {
     /// All that are there, as they stand.
     void signAll() {
         database.useTransaction(transaction -> {
-            var letters =
+            var entries =
                     transaction.prepareBatch("update letter set mac = :mac where chat = :chat and number = :number");
             transaction
                     .createQuery("select * from letter")
                     .map((row, _) -> Row.of(row))
-                    .forEach(row -> letters.bind("mac", row.signature(signatures))
+                    .forEach(row -> entries.bind("mac", row.signature(signatures))
                             .bind("chat", row.chat())
                             .bind("number", row.number())
                             .add());
-            if (letters.size() > 0) {
-                letters.execute();
+            if (entries.size() > 0) {
+                entries.execute();
             }
             transaction
                     .createQuery("select chat, name, word from memo")

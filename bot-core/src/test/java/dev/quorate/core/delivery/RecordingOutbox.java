@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// An outbox that survives its reader, and remembers all that was ever put into it: nothing leaves it twice.
-final class LetterBox implements Outbox {
+final class RecordingOutbox implements Outbox {
     private static final int EVERYTHING = 1_000_000;
 
     private final Outbox kept;
@@ -19,8 +19,8 @@ final class LetterBox implements Outbox {
     private Runnable mishap = () -> {};
     private boolean isOurs = true;
 
-    /// On top of another one, which really keeps the letters.
-    LetterBox(Outbox kept) {
+    /// On top of another one, which really keeps the outbox entries.
+    RecordingOutbox(Outbox kept) {
         this.kept = kept;
     }
 
@@ -46,7 +46,7 @@ final class LetterBox implements Outbox {
     }
 
     @Override
-    public List<Letter> waiting(String chat, long number, int atMost) {
+    public List<OutboxEntry> waiting(String chat, long number, int atMost) {
         return kept.waiting(chat, number, atMost);
     }
 
@@ -81,6 +81,8 @@ final class LetterBox implements Outbox {
     }
 
     List<Long> left() {
-        return kept.waiting("chat", 0, EVERYTHING).stream().map(Letter::number).toList();
+        return kept.waiting("chat", 0, EVERYTHING).stream()
+                .map(OutboxEntry::number)
+                .toList();
     }
 }
