@@ -4,7 +4,7 @@
 flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way)
 suites=(bookworm trixie)
 
-declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]=no [etcd]= [disk]= [members]=3 [spare]=0)
+declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]=no [etcd]='' [disk]='' [members]=3 [spare]=0)
 
 choose() { # what `up` was called with
   local given=""

@@ -2,6 +2,8 @@
 # How etcd stands on a host. A flavor names its `etcd_unit`, its `etcd_data` directory and what its unit does `after_failure`, and
 # writes the settings into the place where the unit looks for them. Its files come from its own rootfs.
 
+etcd_unit='' etcd_data='' after_failure=''
+
 use_flavor() {
   # shellcheck source=/dev/null
   source "$parts/flavors/${choice[flavor]}/flavor.bash"

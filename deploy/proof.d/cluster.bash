@@ -51,7 +51,7 @@ await_healthy() {
 # It gets ready while the first writes come.
 begin_bot_with_new_record() {
   end_bot
-  rm -f "$lab"/quorate.db*
+  rm -rf "$lab"/quorate.db* "$lab/snapshots" "$lab/seen"
   : >"$work/bot.log"
   # A bot that lives for half a minute gains nothing from warming up or from Java's second compiler.
   QUORATE_JAVA_OPTIONS="-Dquorate.cold=true -XX:TieredStopAtLevel=1 ${QUORATE_JAVA_OPTIONS:-}" \

@@ -11,12 +11,12 @@ order=()
 short_stories=(
   'one-last whole empty empty no 1 2 3'
   'burst whole empty empty yes 2 3 1'
-  'burst whole old old yes 3 2 1'
+  'running whole old old yes 3 2 1'
   'running whole empty whole yes 2 1 3'
 )
 
 fixed_story() { # NUMBER
-  read -r writes disk[1] disk[2] disk[3] bad_ones_start order[0] order[1] order[2] <<<"${short_stories[$1 - 1]}"
+  read -r writes 'disk[1]' 'disk[2]' 'disk[3]' bad_ones_start 'order[0]' 'order[1]' 'order[2]' <<<"${short_stories[$1 - 1]}"
   RANDOM=$1
 }
 

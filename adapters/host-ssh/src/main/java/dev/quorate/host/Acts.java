@@ -39,7 +39,14 @@ final class Acts {
         if (fault.isPresent()) {
             return blindly(new Outcome.Refused(fault.get() + "; nothing was sent to " + action.host() + "."));
         }
-        var command = look.map(command(action)::thenLook).orElseGet(() -> command(action));
+        var alone = action instanceof Action.CommitLog(var host, var directory)
+                ? new Logs(redaction).tail(host, link, directory, deadline).map(tail -> tail.commit(directory))
+                : Optional.of(command(action));
+        if (alone.isEmpty()) {
+            return blindly(new Outcome.NotNow(
+                    "The end of the log on " + action.host() + " cannot be read; nothing was changed."));
+        }
+        var command = look.map(alone.get()::thenLook).orElse(alone.get());
         return switch (link.run(command, deadline)) {
             case Answer.NotSent(_, var why, var instead) ->
                 blindly(new Outcome.Refused(action.host() + ": " + why + "; nothing was changed. " + instead));
@@ -73,6 +80,7 @@ final class Acts {
             case Action.Enable(_, var unit) -> notAUnit(unit);
             case Action.CopyData(_, var directory, var suffix) -> notAData(directory, suffix);
             case Action.BackUpData(_, var directory, var suffix) -> notAData(directory, suffix);
+            case Action.CommitLog(_, var directory) -> notAData(directory, "member");
             case Action.WriteSettings(_, var path, var owner, _) -> notOurSettings(path, owner);
             case Action.RemoveSettings(_, var path) -> notOurSettings(path, "root");
             case Action.SendSnapshot sent -> notASnapshot(sent);
@@ -108,6 +116,7 @@ final class Acts {
                         List.of(directory, name, sha256),
                         new Command.Contents(Path.of(file)),
                         Optional.empty());
+            case Action.CommitLog _ -> throw new IllegalArgumentException("its command is made from the log");
             case Action.RestoreData made -> Command.of(Script.RESTORE_DATA, words(made));
             case Action.UnmaskAndReload(_, var unit) -> Command.of(Script.RELOAD, unit, "lift");
             case Action.Reload(_, var unit) -> Command.of(Script.RELOAD, unit, "leave");
@@ -184,6 +193,7 @@ final class Acts {
                     Action.Disable _,
                     Action.Enable _,
                     Action.CopyData _,
+                    Action.CommitLog _,
                     Action.BackUpData _,
                     Action.SendSnapshot _,
                     Action.RestoreData _,

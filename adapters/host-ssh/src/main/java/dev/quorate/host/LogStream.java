@@ -25,6 +25,13 @@ final class LogStream implements Gulp.Sip {
     private Optional<WalEnd.Reading> reading = Optional.empty();
     private Optional<DatabaseEnd> database = Optional.empty();
 
+    private Optional<WalTail> tail = Optional.empty();
+
+    /// Only of a log whose end was found.
+    Optional<WalTail> tail() {
+        return reading.filter(WalEnd.Found.class::isInstance).flatMap(_ -> tail);
+    }
+
     /// What the script reads.
     Questions questions() {
         return questions;
@@ -88,7 +95,7 @@ final class LogStream implements Gulp.Sip {
         try {
             // Not closed: that would close the channel's stream, of which the rest is still to be read.
             var log = new BufferedInputStream(new GZIPInputStream(packed, BUFFER), BUFFER);
-            var found = WalEnd.read(log, files);
+            var found = WalEnd.read(log, files, end -> tail = Optional.of(end));
             var more = log.transferTo(OutputStream.nullOutputStream());
             return found instanceof WalEnd.Found && more > 0 ? Optional.empty() : Optional.of(found);
         } catch (EOFException | ZipException e) {

@@ -1,7 +1,6 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.LogRead.Damaged;
@@ -33,21 +32,34 @@ final class Logs {
 
     private sealed interface Attempt {}
 
-    private record Settled(LogRead answer) implements Attempt {}
+    private record Settled(LogRead answer, Optional<WalTail> tail) implements Attempt {
+        Settled(LogRead answer) {
+            this(answer, Optional.empty());
+        }
+    }
 
     private record NoEntry() implements Attempt {}
 
     LogRead read(Use use, Address host, Link link, String directory, Deadline deadline) {
+        return settle(use, host, link, directory, deadline).answer();
+    }
+
+    /// Empty where the log is in use, damaged or out of reach.
+    Optional<WalTail> tail(Address host, Link link, String directory, Deadline deadline) {
+        return settle(Use.STOPPED, host, link, directory, deadline).tail();
+    }
+
+    private Settled settle(Use use, Address host, Link link, String directory, Deadline deadline) {
         if (!Words.isPath(directory)) {
-            return new NotRead("The data directory is not one that we may name; nothing was sent to " + host + ".");
+            return notRead("The data directory is not one that we may name; nothing was sent to " + host + ".");
         }
         return switch (lastFiles(1, use, host, link, directory, deadline)) {
-            case Settled(var answer) -> answer;
+            case Settled settled -> settled;
             case NoEntry _ ->
                 switch (lastFiles(2, use, host, link, directory, deadline)) {
-                    case Settled(var answer) -> answer;
+                    case Settled settled -> settled;
                     case NoEntry _ ->
-                        new NotRead(host + ": the log in " + directory
+                        notRead(host + ": the log in " + directory
                                 + " has no entry in its last two files. Look for files that were moved away.");
                 };
         };
@@ -79,7 +91,7 @@ final class Logs {
         return switch (exited.status()) {
             case 0 ->
                 stream.reading()
-                        .map(reading -> settled(reading, stream.database(), host, directory))
+                        .map(reading -> settled(reading, stream, host, directory))
                         .orElseGet(() -> notRead(host + ": the log in " + directory + " did not arrive whole"
                                 + redaction.aside(exited.err()) + ". See whether its disk can be read."));
             case OUT_OF_TIME, KILLED ->
@@ -88,10 +100,10 @@ final class Logs {
         };
     }
 
-    private static Attempt settled(
-            WalEnd.Reading reading, Optional<DatabaseEnd> database, Address host, String directory) {
+    private static Attempt settled(WalEnd.Reading reading, LogStream stream, Address host, String directory) {
+        var database = stream.database();
         return switch (reading) {
-            case WalEnd.Found(var end) -> new Settled(new Read(end, database));
+            case WalEnd.Found(var end) -> new Settled(new Read(end, database), stream.tail());
             case WalEnd.NoEntry _ -> new NoEntry();
             case WalEnd.Damaged(var why) ->
                 new Settled(new Damaged(
@@ -106,7 +118,7 @@ final class Logs {
         return said.isEmpty() ? "exit status " + exited.status() : said;
     }
 
-    private static Attempt notRead(String why) {
+    private static Settled notRead(String why) {
         return new Settled(new NotRead(why));
     }
 }

@@ -5,15 +5,16 @@ import dev.quorate.core.database.ProtoFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Where a write-ahead log ends, as far as it was read. An entry with a lower index than one before takes
 /// its place and that of all after it, as in etcd, so that the last entry in the file is always the last
 /// one of the log.
-record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long commit) {
-    private static final WalEnd NOTHING = new WalEnd(false, 0, 0, 0, 0);
+record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote, long commit) {
+    private static final WalEnd NOTHING = new WalEnd(false, 0, 0, 0, 0, 0);
     private static final long METADATA = 1;
     private static final long ENTRY = 2;
-    private static final long STATE = 3;
+    static final long STATE = 3;
     private static final long SNAPSHOT = 5;
 
     /// What the last files of a log say.
@@ -34,6 +35,11 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long commi
 
     /// `log` is the files' content, one after the other in their order.
     static Reading read(InputStream log, List<WalFile> files) throws IOException {
+        return read(log, files, _ -> {});
+    }
+
+    /// `tail` hears where the last file ends.
+    static Reading read(InputStream log, List<WalFile> files, Consumer<WalTail> tail) throws IOException {
         var end = NOTHING;
         var checksum = 0;
         for (var file : files) {
@@ -46,6 +52,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long commi
                 case Walked(var reached, var torn) -> {
                     records.skipRest();
                     if (last) {
+                        tail.accept(new WalTail(file, records.end(), reached));
                         return reached.found(files.getFirst(), torn);
                     }
                     end = reached;
@@ -82,10 +89,10 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long commi
     /// `walpb.Snapshot{index=1, term=2}`.
     private WalEnd after(long type, ProtoFields data) {
         if (type == ENTRY) {
-            return new WalEnd(true, data.number(2), data.number(3), seenTerm, commit);
+            return new WalEnd(true, data.number(2), data.number(3), seenTerm, vote, commit);
         }
         if (type == STATE) {
-            return new WalEnd(hasEntry, term, index, data.number(1), Math.max(commit, data.number(3)));
+            return new WalEnd(hasEntry, term, index, data.number(1), data.number(2), Math.max(commit, data.number(3)));
         }
         return type == SNAPSHOT ? afterSnapshot(data.number(1), data.number(2)) : this;
     }
@@ -95,8 +102,8 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long commi
     private WalEnd afterSnapshot(long atIndex, long atTerm) {
         var committed = Math.max(commit, atIndex);
         return atIndex > index
-                ? new WalEnd(hasEntry, atTerm, atIndex, seenTerm, committed)
-                : new WalEnd(hasEntry, term, index, seenTerm, committed);
+                ? new WalEnd(hasEntry, atTerm, atIndex, seenTerm, vote, committed)
+                : new WalEnd(hasEntry, term, index, seenTerm, vote, committed);
     }
 
     private Reading found(WalFile earliest, boolean torn) {

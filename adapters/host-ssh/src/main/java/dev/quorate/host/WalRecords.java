@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HexFormat;
 import java.util.stream.IntStream;
 
 /// The records of one file of a write-ahead log, one after the other, each with its checksum checked. Keeps no more
@@ -26,6 +27,13 @@ final class WalRecords {
     private final boolean last;
     private long offset;
     private int checksum;
+    private Position end = new Position(0, 0, "");
+
+    /// Where the next record would begin.
+    ///
+    /// - `checksum`: of all records before
+    /// - `found`: the next eight bytes of the file in hex, or as many as it has
+    record Position(long offset, int checksum, String found) {}
 
     /// `log` goes on after this file; `checksum` is that of all records before it, zero when none was read.
     WalRecords(InputStream log, WalFile file, boolean last, int checksum) {
@@ -48,20 +56,26 @@ final class WalRecords {
 
     record Damaged(String why) implements Next {}
 
+    /// After the last whole record, once `next` has found no more.
+    Position end() {
+        return end;
+    }
+
     int checksum() {
         return checksum;
     }
 
     /// Throws where the stream ends before the file does: that is no word about the log.
     Next next() throws IOException {
-        if (left() == 0) {
+        var head = read((int) Math.min(Long.BYTES, left()));
+        end = new Position(offset - head.length, checksum, HexFormat.of().formatHex(head));
+        if (head.length == 0) {
             return new End();
         }
-        if (left() < Long.BYTES) {
+        if (head.length < Long.BYTES) {
             return cutOff();
         }
-        var field =
-                ByteBuffer.wrap(read(Long.BYTES)).order(ByteOrder.LITTLE_ENDIAN).getLong();
+        var field = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getLong();
         // A preallocated file is zero after its last record.
         return field == 0 ? new End() : framed(WalHead.length(field), WalHead.padding(field));
     }

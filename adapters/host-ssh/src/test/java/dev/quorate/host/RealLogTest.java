@@ -23,6 +23,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The script and the reader on the log of a real etcd, against what that said of itself before it died.
 final class RealLogTest {
@@ -33,7 +35,12 @@ final class RealLogTest {
 
     private Path data;
 
-    private record Ended(int status, Optional<WalEnd.Reading> reading, Optional<DatabaseEnd> database, String err) {}
+    private record Ended(
+            int status,
+            Optional<WalEnd.Reading> reading,
+            Optional<DatabaseEnd> database,
+            String err,
+            Optional<WalTail> tail) {}
 
     @BeforeEach
     void a_place_for_data() throws IOException {
@@ -227,6 +234,61 @@ final class RealLogTest {
         assertThat(ended.err()).isEqualTo(data + " holds no log in member/wal\n");
     }
 
+    /// The member is left as a follower is that has an entry and has not heard yet that it is committed.
+    @ParameterizedTest(name = "committed first: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_lone_start_keeps_the_last_write_only_if_the_log_was_committed_first(boolean committed) throws Exception {
+        try (var member = new RealMember(data, 100_000)) {
+            putSome(member);
+            member.put("last", new byte[] {7});
+            member.kill();
+            Files.delete(data.resolve("member/snap/db"));
+            var wal = files().getFirst();
+            for (var tail = tail(); tail.log().commit() == tail.log().index(); tail = tail()) {
+                Files.write(
+                        wal,
+                        Arrays.copyOf(
+                                Files.readAllBytes(wal), (int) tail.position().offset() - 1));
+            }
+            if (committed) {
+                assertThat(commit(tail()).err()).isEmpty();
+            }
+            member.start("--force-new-cluster");
+            assertThat(member.get("key 19")).hasSize(1900);
+            assertThat(member.get("last")).hasSize(committed ? 1 : 0);
+        }
+    }
+
+    @ParameterizedTest(name = "{0} bytes of half a record")
+    @ValueSource(ints = {0, 3, 60})
+    void committing_keeps_every_whole_record_and_refuses_a_log_that_has_changed(int torn) throws Exception {
+        var log = new WalWriter().state(2, 4).entry(2, 5, 9).entry(3, 6, 9);
+        var whole = log.size();
+        var bytes = log.entry(3, 7, 300).bytes();
+        var file = Files.createDirectories(data.resolve("member/wal")).resolve("0000000000000000-0000000000000000.wal");
+        Files.write(file, Arrays.copyOf(bytes, whole + torn));
+        var tail = tail();
+        assertThat(commit(tail).status()).isZero();
+        assertThat(read(1).reading()).contains(new WalEnd.Found(new LogEnd(3, 6, 6, 3, false)));
+        assertThat(Files.readAllBytes(file)).startsWith(Arrays.copyOf(bytes, whole));
+        assertThat(commit(tail).err()).contains("has changed since it was read");
+    }
+
+    @Test
+    void the_log_of_a_running_member_is_not_committed() throws Exception {
+        try (var _ = new RealMember(data, 100_000)) {
+            assertThat(commit(read(1, "any").tail().orElseThrow()).err()).contains("a process writes");
+        }
+    }
+
+    private WalTail tail() throws Exception {
+        return read(1).tail().orElseThrow();
+    }
+
+    private Ran commit(WalTail tail) throws Exception {
+        return Ran.of(tail.commit(data.toString()), Duration.ofMinutes(1));
+    }
+
     private static void putSome(RealMember member) throws Exception {
         for (var number : IntStream.range(0, 20).toArray()) {
             member.put("key " + number, new byte[number * 100]);
@@ -272,7 +334,7 @@ final class RealLogTest {
         asking.join();
         var err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(stream.begun()).isTrue();
-        return new Ended(process.waitFor(), stream.reading(), stream.database(), err);
+        return new Ended(process.waitFor(), stream.reading(), stream.database(), err, stream.tail());
     }
 
     private static void ask(Process process, Questions questions) {

@@ -50,7 +50,7 @@ final class RealMember implements AutoCloseable {
     /// What a member says of itself: `raftIndex` is the last index that is committed.
     record Status(long raftTerm, long raftIndex, long revision) {}
 
-    void start() throws IOException, InterruptedException {
+    void start(String... flags) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(new ArrayList<>(List.of(
                 EtcdBinary.path().toString(),
                 "--name=node1",
@@ -63,6 +63,7 @@ final class RealMember implements AutoCloseable {
                 "--snapshot-count=" + snapshotCount,
                 "--log-outputs=stderr")));
         builder.command().addAll(more);
+        builder.command().addAll(List.of(flags));
         builder.environment().keySet().removeIf(variable -> variable.startsWith("ETCD"));
         process = builder.redirectErrorStream(true)
                 .redirectOutput(data.resolveSibling("etcd.log").toFile())

@@ -129,6 +129,10 @@ public sealed interface Action {
     /// What was there stays as it is.
     record CopyData(Address host, String dataDirectory, String suffix) implements OnHost {}
 
+    /// Mark all entries in the log of a stopped member as committed. Only for a member that goes on alone: it is the
+    /// whole quorum then, and force-new-cluster would drop the entries that are not marked.
+    record CommitLog(Address host, String dataDirectory) implements OnHost {}
+
     /// `etcdctl backup` of a member of etcd 2, which may run meanwhile, to a sibling of `member`, with the
     /// checksums of its files beside it. It starts as a cluster of one and nothing else.
     record BackUpData(Address host, String dataDirectory, String suffix) implements OnHost {}

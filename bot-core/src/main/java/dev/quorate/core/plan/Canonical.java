@@ -68,6 +68,7 @@ final class Canonical {
                     ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
                     DataCheck.HoldsMost _,
+                    DataCheck.LogCommitted _,
                     DataCheck.NotOverruled _,
                     ClusterCheck.LedByAnother _,
                     ClusterCheck.SnapshotSince _,

@@ -44,6 +44,7 @@ public final class Commands {
                 List.of(sudo(host, "ls -A " + directory + "/member/wal"));
             case ClusterCheck.AllHealthy _, ClusterCheck.HealthyVoters _ -> List.of(etcdctl.health());
             case DataCheck.SameData _, DataCheck.OutsideMajority _ -> List.of(etcdctl.hashes());
+            case DataCheck.LogCommitted _ -> List.of();
             case DataCheck.NotCorrupt _ -> List.of(etcdctl.says("alarm list"));
             case HostCheck.Fenced(var host, var unit) -> List.of(show(host, unit, "LoadState,ActiveState,MainPID"));
             case HostCheck.Unmasked(var host, var unit) -> List.of(show(host, unit, "LoadState"));
@@ -127,6 +128,10 @@ public final class Commands {
                 List.of(
                         sudo(at, "cp -aT " + directory + "/member " + directory + "/member." + suffix),
                         sudo(at, "find " + directory + "/member." + suffix + " -type f -exec sha256sum {} +"));
+            case Action.CommitLog(_, var directory) ->
+                List.of("# no tool of etcd does this: append one HardState record, with the last index as its commit,"
+                        + " to the last file in "
+                        + directory + "/member/wal on " + at);
             case Action.BackUpData(_, var directory, var suffix) ->
                 List.of(
                         sudo(

@@ -86,17 +86,6 @@ public sealed interface DataCheck extends Check {
             return Verdict.holds("no other host holds more than " + host);
         }
 
-        private static Verdict unread(Address host) {
-            return Verdict.not("how far the data on " + host + " goes cannot be read now");
-        }
-
-        private static boolean isDamaged(ClusterState seen, Address host) {
-            return seen.facts(host)
-                    .flatMap(HostView.Facts::data)
-                    .filter(HostView.DataDirectory::damaged)
-                    .isPresent();
-        }
-
         private static Optional<DataExtent> extent(ClusterState seen, Address host) {
             return seen.facts(host).flatMap(HostView.Facts::data).flatMap(DataExtent::of);
         }
@@ -123,7 +112,7 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             for (var other : others) {
                 if (end(seen, host).isEmpty() || end(seen, other).isEmpty()) {
-                    return HoldsMost.unread(end(seen, host).isEmpty() ? host : other);
+                    return unread(end(seen, host).isEmpty() ? host : other);
                 }
                 if (end(seen, host).get().isOverruledBy(end(seen, other).get())) {
                     return Verdict.never(other + " has less data than " + host
@@ -134,9 +123,30 @@ public sealed interface DataCheck extends Check {
             }
             return Verdict.holds(words());
         }
+    }
 
-        private static Optional<LogEnd> end(ClusterState seen, Address host) {
-            return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::end);
+    /// A lone start drops nothing from the log on this host. What a damaged log gives is for etcd to say.
+    record LogCommitted(Address host) implements DataCheck {
+        @Override
+        public String words() {
+            return "the log on " + host + " is committed to its end";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            if (isDamaged(seen, host)) {
+                return Verdict.holds("the log on " + host + " is damaged and stays as it is");
+            }
+            return end(seen, host)
+                    .map(end -> end.uncommitted() == 0
+                            ? Verdict.holds(words() + ", index " + end.index())
+                            : Verdict.not("the log ends at " + end.index() + " and is committed up to " + end.commit()))
+                    .orElseGet(() -> unread(host));
         }
     }
 
@@ -231,5 +241,20 @@ public sealed interface DataCheck extends Check {
                     ? not
                     : Verdict.holds("member " + member + " is the only one, and a write came through");
         }
+    }
+
+    private static Verdict unread(Address host) {
+        return Verdict.not("how far the data on " + host + " goes cannot be read now");
+    }
+
+    private static boolean isDamaged(ClusterState seen, Address host) {
+        return seen.facts(host)
+                .flatMap(HostView.Facts::data)
+                .filter(HostView.DataDirectory::damaged)
+                .isPresent();
+    }
+
+    private static Optional<LogEnd> end(ClusterState seen, Address host) {
+        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::end);
     }
 }

@@ -66,6 +66,7 @@ final class DiaryWords {
             case Action.Disable(_, var unit) -> List.of(kind, host, unit);
             case Action.Enable(_, var unit) -> List.of(kind, host, unit);
             case Action.CopyData(_, var directory, var suffix) -> List.of(kind, host, directory, suffix);
+            case Action.CommitLog(_, var directory) -> List.of(kind, host, directory);
             case Action.BackUpData(_, var directory, var suffix) -> List.of(kind, host, directory, suffix);
             case Action.SendSnapshot(_, var file, var sha256, var directory, var name) ->
                 List.of(kind, host, file, sha256, directory, name);
@@ -105,6 +106,7 @@ final class DiaryWords {
             case "Disable" -> new Action.Disable(host, unit);
             case "Enable" -> new Action.Enable(host, unit);
             case "CopyData" -> new Action.CopyData(host, words.get(2), words.get(3));
+            case "CommitLog" -> new Action.CommitLog(host, words.get(2));
             case "BackUpData" -> new Action.BackUpData(host, words.get(2), words.get(3));
             case "SendSnapshot" ->
                 new Action.SendSnapshot(host, words.get(2), words.get(3), words.get(4), words.get(5));

@@ -48,6 +48,8 @@ final class SimulatedSystemd {
             case Action.Disable _ -> enable(host, false);
             case Action.Enable _ -> enable(host, true);
             case Action.CopyData(_, _, var suffix) -> copy(host, suffix);
+            // A simulated member commits each entry at once.
+            case Action.CommitLog _ -> done();
             case Action.BackUpData(_, _, var suffix) -> backUp(host, suffix);
             case Action.SendSnapshot(_, _, _, _, var name) -> {
                 host.entries.add(name);

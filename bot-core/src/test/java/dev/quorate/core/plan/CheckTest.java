@@ -253,6 +253,18 @@ class CheckTest {
                         "never",
                         "10.0.1.1 has less data than 10.0.1.2 and a later term"),
                 row(
+                        "all of a log is committed",
+                        new DataCheck.LogCommitted(Scene.address(1)),
+                        both(298, 10),
+                        "holds",
+                        "index 10"),
+                row(
+                        "the end of a log is not",
+                        new DataCheck.LogCommitted(Scene.address(1)),
+                        both(298, 10).host(1, host -> host.end = Optional.of(new LogEnd(2, 10, 8, 2, false))),
+                        "not",
+                        "committed up to 8"),
+                row(
                         "nobody has more",
                         new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),
                         both(298, 297),

@@ -118,6 +118,9 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                     new HostCheck.Fenced(at(), chosen.place().unit().name()),
                     Risk.DISASTER));
         }
+        if (commitsLog()) {
+            steps.add(commitLog());
+        }
         steps.addAll(alone(forced));
         var voters = 1;
         for (var newcomer : joining) {
@@ -147,6 +150,27 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 all.stream().map(EtcdHost::focus).toList(),
                 remarks(steps),
                 steps);
+    }
+
+    /// A follower hears that an entry is committed after the client does, so the end of its log may be acknowledged.
+    private boolean commitsLog() {
+        return !isOld()
+                && !(chosen.place().unit().stopped()
+                        && chosen.end().filter(end -> end.uncommitted() == 0).isPresent());
+    }
+
+    /// In its old cluster the mark could be false, so the way back takes the copy.
+    private Step commitLog() {
+        var place = chosen.place();
+        return new Step(
+                "Mark the whole log on " + at() + " as committed",
+                Risk.DISASTER,
+                at().value(),
+                copied(place),
+                new Action.CommitLog(at(), place.data()),
+                new DataCheck.LogCommitted(at()),
+                putCopyBack(place),
+                120);
     }
 
     /// If the plan is taken back, the others may be a majority that lacks what this one has.
@@ -314,6 +338,9 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     }
 
     private String discarded() {
+        if (commitsLog()) {
+            return "all of its own log is kept, also last writes that no client got an answer for";
+        }
         return chosen.end()
                 .map(end -> end.uncommitted() == 0
                         ? "of its own log nothing is discarded"

@@ -125,8 +125,7 @@ class RecoverPlansTest {
             host.end = Optional.of(new LogEnd(7, 90, 90, 7, false));
         });
         var plan = recovering("10.0.1.1 lost 10.0.1.5", scene);
-        assertThat(plan.remarks())
-                .anyMatch(remark -> remark.contains("of its own log the end is discarded, 2 entries at most"));
+        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("all of its own log is kept"));
         Golden.matches("recover-best-of-five", PlanText.of(plan));
     }
 

@@ -1,0 +1,14 @@
+# commit-log.sh DIRECTORY NUMBER OFFSET FOUND RECORD: ends the write-ahead log with RECORD (base64) at byte OFFSET of its last
+# file. The caller has read that file: its name begins with NUMBER, and FOUND (hex) follows its last whole record. That is unused
+# space or half a record, which etcd would cut off too. Exit 3: no, and nothing was changed; 4: nobody knows.
+directory=$1 number=$2 offset=$3 found=$4 record=$5
+
+for log in "$directory"/member/wal/????????????????-????????????????.wal; do :; done
+case ${log##*/} in "$number"-*) ;; *) no "the log in $directory has another last file than the one that was read" ;; esac
+real=$(readlink -f -- "$log") || no "$log cannot be resolved"
+[ -z "$(find /proc/[0-9]*/fd -lname "$real" -perm -200 -print -quit 2>/dev/null)" ] || no "a process writes $log; stop it first"
+as_owner test -w "$log" || no "the owner of $directory may not write $log"
+there=$(as_owner od -An -v -tx1 -j "$offset" -N 8 -- "$log") || no "$log is shorter than it was"
+[ "$(printf %s "$there" | tr -d ' \n')" = "$found" ] || no "$log has changed since it was read"
+printf %s "$record" | base64 -d | as_owner dd of="$log" iflag=fullblock oflag=seek_bytes seek="$offset" conv=fsync status=none || exit 4
+echo "$log is committed to its end"
