@@ -12,10 +12,12 @@ import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.journal.PostgresqlJournal;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody who owns the database of several bots votes by writing a row into it.
+@Tag("slow")
 final class ForgedVoteTest {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final Choices SIGNED = new Choices("5m", "\"console:ops\"", "store-key-file: store-key");

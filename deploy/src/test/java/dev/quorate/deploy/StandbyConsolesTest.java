@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Several bots on one PostgreSQL, and people at the consoles of those that stand by.
+@Tag("slow")
 final class StandbyConsolesTest {
     private static final Pattern PLAN = Pattern.compile("\"plan\":\"([0-9a-f]+)\"");
     private static final String ASK = "replace member 10.0.1.2 because its disk died";

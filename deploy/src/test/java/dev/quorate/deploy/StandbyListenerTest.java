@@ -28,10 +28,12 @@ import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two bots on one PostgreSQL; what Slack sends goes to the one that stands by, as a load balancer would have it.
+@Tag("slow")
 final class StandbyListenerTest {
     private static final String SECRET = "8f742231b10e8888abcd99yyyzzz85a5";
     private static final String ROOM = "C0OPS0001";

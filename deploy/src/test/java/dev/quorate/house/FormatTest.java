@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.palantir.javaformat.java.FormatterException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Sources look alike, so that a change shows only what it changes.
+@Tag("slow")
 final class FormatTest {
     @Test
     void every_source_is_as_the_formatter_would_write_it() {

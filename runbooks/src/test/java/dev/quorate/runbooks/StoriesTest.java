@@ -8,6 +8,7 @@ import dev.quorate.runbooks.stage.Story;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every operation to its end on a rehearsed cluster, with votes; and again with a lost answer, a lost
 /// request, a late one and a "not now" at each of its acts: found out by looking, and nothing is done twice.
+@Tag("slow")
 class StoriesTest {
     @ParameterizedTest
     @EnumSource(Story.class)

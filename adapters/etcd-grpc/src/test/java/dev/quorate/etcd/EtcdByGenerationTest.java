@@ -18,12 +18,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Who is asked over gRPC and who over the v2 API: a real etcd of today behind another age's `/version`.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class EtcdByGenerationTest {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final MemberId STRANGER = new MemberId(0x5eedL);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A real etcd that is well, and a way to it that is not: slow by up to thirty seconds, half-open, broken off in the
 /// middle. A look says so in time, and a call whose answer did not come is never taken for done or for not done.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class FaultyWayToEtcdTest {
     private static final Duration DEADLINE = Duration.ofSeconds(1);
     private static final Duration PATIENT = Duration.ofSeconds(10);

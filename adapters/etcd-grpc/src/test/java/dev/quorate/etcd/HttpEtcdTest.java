@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The promises of the port, kept over the v2 API by a real etcd that serves it: by 3.4, the last one that is at
 /// hand here. As etcd 2 by default it has no strict reconfiguration check.
+@Tag("slow")
 final class HttpEtcdTest extends EtcdV2Contract {
     private static final List<String> AS_ETCD_2 = List.of("--enable-v2", "--strict-reconfig-check=false");
     private static final Duration DEADLINE = Duration.ofSeconds(5);

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// etcd's own users and passwords.
+@Tag("slow")
 final class LoginTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
     private static final EtcdAccess.Login ROOT = new EtcdAccess.Login("root", () -> "four words of secret");

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// How long etcd itself takes to say that it cannot: our deadlines for changes are made of it.
+@Tag("slow")
 final class RequestTimeoutTest {
     private static final Duration ELECTION = Duration.ofSeconds(2);
 

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The script itself with a real etcdctl, on the data of a real etcd that serves the v2 API.
+@Tag("slow")
 final class BackUpDataTest {
     private static final String ETCDCTL = EtcdBinary.etcdctl().toString();
 

@@ -22,12 +22,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// An sshd that is well, and a way to it that is not: half-open, with a byte a second, broken off in the middle.
+@Tag("slow")
 final class FaultyWayToHostTest {
     private static final String UNIT = "etcd2.service";
     private static final Duration SHORT = Duration.ofSeconds(2);

@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody has broken into etcd and waits in its data directory for root. Nothing of ours writes there with more
 /// rights than he has. Without root there is but one user, and he is that one.
+@Tag("slow")
 final class IntruderTest {
     private static final String INTRUDER = SmallDisk.isRoot() ? "nobody" : System.getProperty("user.name");
 

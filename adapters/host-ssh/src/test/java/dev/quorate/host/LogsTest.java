@@ -15,10 +15,12 @@ import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Reading a log over a real sshd whose commands answer as a test says.
+@Tag("slow")
 final class LogsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(1200);

@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a command reads, on a connection that fails under it.
+@Tag("slow")
 final class OutflowTest {
     private static final Duration LONG = Duration.ofMinutes(10);
 

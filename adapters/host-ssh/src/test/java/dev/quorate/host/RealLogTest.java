@@ -21,12 +21,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The script and the reader on the log of a real etcd, against what that said of itself before it died.
+@Tag("slow")
 final class RealLogTest {
     private static final int MOST_ENTRIES = 100;
 

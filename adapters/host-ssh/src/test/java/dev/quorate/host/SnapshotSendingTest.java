@@ -26,10 +26,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A snapshot on its way to a host: over a real sshd into the script itself. It arrives whole, or nothing does.
+@Tag("slow")
 final class SnapshotSendingTest {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int MIB = 1 << 20;

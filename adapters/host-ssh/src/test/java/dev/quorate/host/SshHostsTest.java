@@ -33,9 +33,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class SshHostsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Duration LONG = Duration.ofMinutes(1);

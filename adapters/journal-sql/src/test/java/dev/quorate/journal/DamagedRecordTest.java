@@ -13,10 +13,12 @@ import java.sql.DriverManager;
 import java.time.Instant;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A record that somebody changed is not believed, and the sentence names the event and the field.
+@Tag("slow")
 final class DamagedRecordTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
 

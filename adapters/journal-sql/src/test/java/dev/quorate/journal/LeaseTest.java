@@ -20,11 +20,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Two bots on one PostgreSQL, each with a clock of its own: one leads, and what the other writes is refused.
 @ExtendWith(Postgres.Shared.class)
+@Tag("slow")
 final class LeaseTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final LeaseTiming TENURE = LeaseTiming.of(Duration.ofSeconds(15));

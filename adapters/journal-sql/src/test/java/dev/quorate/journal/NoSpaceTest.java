@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The kernel itself refuses a write in the middle of the log: the process may make no file longer than so
 /// many blocks. What it acknowledged before is there afterwards, and the record goes on once there is room.
+@Tag("slow")
 final class NoSpaceTest {
     private static final RunId RUN = Appender.RUN;
 

@@ -4,10 +4,12 @@ import dev.quorate.contract.OutboxContract;
 import dev.quorate.core.port.Store;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The promises of every Outbox, kept by PostgreSQL.
 @ExtendWith(Postgres.Shared.class)
+@Tag("slow")
 final class PostgresqlOutboxContractTest extends OutboxContract {
     private LoneBot bot;
 

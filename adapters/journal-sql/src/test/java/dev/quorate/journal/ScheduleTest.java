@@ -3,12 +3,14 @@ package dev.quorate.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Two bots on one PostgreSQL walk the same run in virtual time, held up at random for 1 to 60 s between any two of
 /// their acts: no step has its effect twice. Each schedule is its seed. `-Dschedules=10000` plays as many.
 @ExtendWith(Postgres.Shared.class)
+@Tag("slow")
 final class ScheduleTest {
     private static final int SCHEDULES = Integer.getInteger("schedules", 100);
 

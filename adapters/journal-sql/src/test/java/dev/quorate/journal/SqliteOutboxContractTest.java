@@ -4,9 +4,11 @@ import dev.quorate.contract.OutboxContract;
 import dev.quorate.core.port.Store;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The promises of every Outbox, kept by a file.
+@Tag("slow")
 final class SqliteOutboxContractTest extends OutboxContract {
     @TempDir
     Path directory;

@@ -12,12 +12,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The guard allows a change exactly where the oracle finds it safe: nothing it allows takes the healthy
 /// voters below a majority before, during or after, touches a leader that has not moved, or adds beside an
 /// add; and it refuses nothing that the document calls safe. What is predicted of etcd is what its own rules
 /// say. Another seed: `-Dquorate.seed=N`.
+@Tag("slow")
 class GuardPropertyTest {
     private static final long SEED = Long.getLong("quorate.seed", 20_261_122L);
     private static final int STATES = Integer.getInteger("guard.states", 1_000_000);

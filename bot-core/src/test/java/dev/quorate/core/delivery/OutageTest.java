@@ -1,9 +1,11 @@
 package dev.quorate.core.delivery;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class OutageTest {
     @ParameterizedTest
     @ValueSource(ints = {90, 10})

@@ -17,9 +17,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What is read of the logs of a cluster without quorum.
+@Tag("slow")
 final class LogsTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);

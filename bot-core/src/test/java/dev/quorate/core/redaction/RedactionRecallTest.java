@@ -7,11 +7,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// 100,000 lines that hosts really logged, and among them about one in ten with a made-up secret of some class
 /// somewhere in it: bare, in JSON, in JSON within a string, in color, in base64. The figures go to
 /// docs/measurements.md.
+@Tag("slow")
 final class RedactionRecallTest {
     private static final int LINES = 100_000;
     private static final int SEED = 31;

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The few moments that are looked at in every build; all of them are in [CrashMatrixTest]. The numbers
 /// count the halts of an undisturbed run.
+@Tag("slow")
 final class CrashTest {
     @TempDir
     Path folder;

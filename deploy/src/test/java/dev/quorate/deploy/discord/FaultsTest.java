@@ -14,9 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A run while Discord fails: what is said to the bot counts once, what the bot says is there once and in order.
+@Tag("slow")
 final class FaultsTest {
     private static final Pattern STEP = Pattern.compile("\\*\\*(Begun|Verified):\\*\\* step ([0-9]+) of ");
     private static final Pattern KEY = Pattern.compile("(?m)^-# no\\. (.+)$");

@@ -3,9 +3,11 @@ package dev.quorate.deploy.discord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.deploy.forgery.ForgedApprovals;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Approvals that must not count, as they come through Discord's own gateway.
+@Tag("slow")
 final class ForgedDiscordApprovalsTest {
     /// Few in each build; docs/measurements.md has the command for all.
     private static final int ATTEMPTS = Integer.getInteger("quorate.forged", 3_000);

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The three procedures on a cluster with a static list. `deploy/procedures` chooses release, flavor and TLS; a build
 /// takes the newest 3.6 as kubespray installs it.
 @Tag("flavors")
+@Tag("built-etcd")
 final class ProceduresLabTest {
     @AfterAll
     static void shut() throws InterruptedException {

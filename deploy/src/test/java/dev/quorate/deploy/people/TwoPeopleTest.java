@@ -34,12 +34,14 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two people means two people, whatever accounts they use: every account asks once, and every other one approves
 /// it, at the whole engine with the people of a configuration file. No asker's other account is counted, and
 /// everybody else is.
+@Tag("slow")
 final class TwoPeopleTest {
     private static final Duration LIFE_OF_A_PLAN = Duration.ofMinutes(15);
     private static final Duration PATIENCE = Duration.ofSeconds(60);

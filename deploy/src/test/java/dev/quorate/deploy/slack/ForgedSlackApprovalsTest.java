@@ -1,9 +1,11 @@
 package dev.quorate.deploy.slack;
 
 import dev.quorate.deploy.forgery.ForgedApprovals;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Approvals that must not count, as they come through Slack's own socket.
+@Tag("slow")
 final class ForgedSlackApprovalsTest {
     @Test
     void none_of_ten_thousand_counts_and_the_honest_one_after_them_does() throws Exception {

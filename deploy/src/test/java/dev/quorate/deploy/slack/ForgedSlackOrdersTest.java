@@ -1,9 +1,11 @@
 package dev.quorate.deploy.slack;
 
 import dev.quorate.deploy.forgery.ForgedOrders;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Denials and orders that must not count, as they come through Slack's own socket.
+@Tag("slow")
 final class ForgedSlackOrdersTest {
     @Test
     void none_of_four_thousand_counts_and_each_no_is_told_once_and_the_honest_ones_after_them_count() throws Exception {

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A plan that nobody can read in Slack is approved by nobody there.
+@Tag("slow")
 final class UnreadPlansTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is answered where: in a direct message, in a channel without a cluster, and to people whom the
 /// configuration does not know.
+@Tag("slow")
 final class WhereToAskTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -8,12 +8,14 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The wall clock of the bot's machine is set while a plan is made, waits and runs: by ten minutes, by the hour of a
 /// summer time, by a leap second. Labels change, decisions do not.
+@Tag("slow")
 final class ClockJumpsTest {
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
 

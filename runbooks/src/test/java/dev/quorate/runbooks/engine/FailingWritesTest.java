@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Every single write of a replacement fails once, in every way. Nothing is done that is not on record
 /// before, and a bot that starts on a mended disk finds out the truth and brings the run to its end.
+@Tag("slow")
 final class FailingWritesTest {
     private static final int MORE_ACTS_THAN_THERE_ARE = 100;
 

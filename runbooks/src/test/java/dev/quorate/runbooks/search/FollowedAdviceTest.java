@@ -19,11 +19,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Crashes, empty and old disks, partitions and late hosts in any order, then somebody who asks, approves, aborts and
 /// types what the answers propose. No acknowledged write of the furthest copy may be missing from the cluster
 /// afterwards. `-Dsearch.histories=N` lives more of them.
+@Tag("slow")
 class FollowedAdviceTest {
     private static final Pattern PROPOSED =
             Pattern.compile("`((?:recover cluster from|replace member) 10\\.0\\.1\\.\\d)`");

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The promises under as many seeds as `simulation.seeds` says, from `simulation.first` on, in the newest draw or the
 /// one that `simulation.draw` names. A seed that breaks one is repeated with
 /// `-Dsimulation.first=SEED -Dsimulation.seeds=1`, and then kept in seeds.txt together with its draw.
+@Tag("slow")
 class SimulationTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 2000);
     private static final long FIRST = Long.getLong("simulation.first", 1);

@@ -17,10 +17,12 @@ import java.util.stream.IntStream;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the sender relies on, while everything fails that can fail between us and Discord: a try either tells how it
 /// ended, or it can be found out by reading back.
+@Tag("slow")
 final class ClientFaultsTest {
     private static final String ROOM = "1100000000000000001";
     private static final int LETTERS = 400;

@@ -14,9 +14,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What Discord makes of texts that are to work there.
+@Tag("slow")
 final class HostileTextTest extends RenderingContract<MessageCreateData> {
     private static final ComponentRendering RENDERING = new ComponentRendering();
     private static final int ROUNDS = 500;

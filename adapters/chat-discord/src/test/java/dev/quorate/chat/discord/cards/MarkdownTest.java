@@ -7,8 +7,10 @@ import dev.quorate.core.layout.Line;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class MarkdownTest {
     @Test
     void names_and_addresses_stay_as_they_are() {

@@ -11,9 +11,11 @@ import net.dv8tion.jda.api.exceptions.ErrorResponseException;
 import net.dv8tion.jda.api.utils.FileUpload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The client that the product uses is at home in the fake: what it says.
+@Tag("slow")
 final class JdaTest {
     private static final String ROOM = "1100000000000000001";
     private static final String ANN = "1000000000000000001";

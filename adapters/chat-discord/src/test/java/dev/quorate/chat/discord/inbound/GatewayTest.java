@@ -13,9 +13,11 @@ import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The way from Discord to us when it breaks.
+@Tag("slow")
 final class GatewayTest {
     private static final String ROOM = "1100000000000000001";
     private static final Duration A_WHILE = Duration.ofSeconds(40);

@@ -10,9 +10,11 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What Slack makes of texts that are to work there.
+@Tag("slow")
 final class HostileTextTest extends RenderingContract<Message> {
     private static final BlockRendering RENDERING = new BlockRendering();
     private static final int FORMS = 2_000;

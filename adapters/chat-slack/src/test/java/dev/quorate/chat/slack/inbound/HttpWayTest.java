@@ -27,9 +27,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The same deliveries over HTTP, and who else comes to the door.
+@Tag("slow")
 final class HttpWayTest {
     private static final String SECRET = "8f742231b10e8888abcd99yyyzzz85a5";
     private static final String ROOM = "C024BE91L";
