@@ -57,7 +57,7 @@ final class Usage {
         return command(
                         "check",
                         "Tries everything that the configuration names, and reads files that set up etcd on a host:"
-                                + " Container Linux Configs, Ignition, drop-ins. Exits 1 if anything fails.",
+                            + " units, environment files, static pods, Ignition and more. Exits 1 if anything fails.",
                         "",
                         "check upgrade VERSION [CLUSTER] says instead whether an upgrade of etcd will work, as in"
                                 + " `check upgrade 3.6`. Exits 1 if something is to be done first.")
