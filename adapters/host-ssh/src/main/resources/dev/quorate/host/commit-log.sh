@@ -10,5 +10,7 @@ real=$(readlink -f -- "$log") || no "$log cannot be resolved"
 as_owner test -w "$log" || no "the owner of $directory may not write $log"
 there=$(as_owner od -An -v -tx1 -j "$offset" -N 8 -- "$log") || no "$log is shorter than it was"
 [ "$(printf %s "$there" | tr -d ' \n')" = "$found" ] || no "$log has changed since it was read"
-printf %s "$record" | base64 -d | as_owner dd of="$log" iflag=fullblock oflag=seek_bytes seek="$offset" conv=fsync status=none || exit 4
+# Not with dd's own seek: below its block size that empties the file.
+as_owner truncate --size="$offset" -- "$log" || exit 4
+printf %s "$record" | base64 -d | as_owner dd of="$log" iflag=fullblock oflag=append conv=notrunc,fsync status=none || exit 4
 echo "$log is committed to its end"
