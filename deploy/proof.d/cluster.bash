@@ -2,7 +2,6 @@
 # The cluster under proof: three members on the lab that know each other from a static list, and writers that keep account.
 
 members=(1 2 3)
-settings=/etc/systemd/system/etcd2.service.d/20-cloudinit.conf
 data=/var/lib/etcd2
 
 address() { echo "10.0.1.$1"; }
@@ -18,9 +17,8 @@ on_all() { # FUNCTION: at once, for each member
   for member in "${processes[@]}"; do wait "$member" || stop 1 "$1 failed on a member"; done
 }
 
-# Cheaper than new hosts. The token gives cluster and members other ids than in the round before.
-new_cluster() { # ROUND
-  token=$1
+# Cheaper than new hosts.
+new_cluster() {
   on_all empty_member
   on_all start_member
   await_healthy
@@ -32,8 +30,6 @@ systemctl kill --signal=KILL etcd2 2>/dev/null; systemctl stop etcd2 2>/dev/null
 rm -rf /run/systemd/system/etcd2.service* /run/systemd/system.control /run/quorate
 systemctl --quiet --no-reload enable etcd2
 find $data -mindepth 1 -delete
-sed -i '/INITIAL_CLUSTER_TOKEN/d' $settings
-echo 'Environment="ETCD_INITIAL_CLUSTER_TOKEN=round-$token"' >>$settings
 systemctl daemon-reload
 systemctl reset-failed etcd2 2>/dev/null || true
 END
@@ -48,12 +44,13 @@ await_healthy() {
   for member in "${members[@]}"; do await is_healthy "$(address "$member")"; done
 }
 
-# It gets ready while the first writes come.
-begin_bot_with_new_record() {
-  end_bot
-  rm -rf "$lab"/quorate.db* "$lab/snapshots" "$lab/seen"
+# The bot forgets the data of the round before. A new one gets ready while the first writes come.
+prepare_bot() {
+  rm -f "$lab"/snapshots/lab/* "$lab"/seen/*
+  [[ -z $bot ]] || return 0
+  rm -f "$lab"/quorate.db*
   : >"$work/bot.log"
-  # A bot that lives for half a minute gains nothing from warming up or from Java's second compiler.
+  # Nothing is timed here, so the bot needs neither its warm-up nor Java's second compiler.
   QUORATE_JAVA_OPTIONS="-Dquorate.cold=true -XX:TieredStopAtLevel=1 ${QUORATE_JAVA_OPTIONS:-}" \
     "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
   bot=$!

@@ -143,5 +143,7 @@ follow() { # PERSON WORDS
   ended=$(jq -rs '[.[] | select(.kind == "run") | .state] | last // ""' "$here/answer.json")
   # What was refused while the run was open is worth another word.
   [[ $ended == needs-person ]] || tried='|'
+  # A way back that is blocked ends with a second `abort`.
+  tried=${tried/|abort|/|}
   take_offers
 }

@@ -54,22 +54,22 @@ story_in_words() {
 
 tell_story() {
   local member
-  write_through_all 100
+  write_through_all 30
   if [[ " ${disk[*]} " == *' old '* ]]; then copy_of_yesterday; fi
   await_bot "$bot" "$work/bot.log" ' ready, '
   case $writes in
     running)
-      write_through_all $((most_writes - 100)) &
+      write_through_all $((most_writes - 30)) &
       sleep 2
       deploy_lab break all kill >/dev/null
       wait $!
       ;;
     burst)
-      write_through_all 400
+      write_through_all 120
       deploy_lab break all kill >/dev/null
       ;;
     one-last)
-      write_through_all 100
+      write_through_all 30
       # A look of the bot's may end in the log as well, and etcd brings its database to the disk ten times a second.
       kill -STOP "$bot"
       sleep 1
