@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
@@ -103,8 +104,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         all.add(chosen.place());
         all.addAll(others());
         founders().forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
-        steps.add(fenceChosen());
         others().forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
+        steps.add(blocksTheOthers() ? steps.size() : founders().size(), fenceChosen());
         var rivals = rivals();
         if (!rivals.isEmpty()) {
             steps.add(VerifySteps.that(
@@ -150,6 +151,14 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 all.stream().map(EtcdHost::focus).toList(),
                 remarks(steps),
                 steps);
+    }
+
+    /// It may have been elected by members that cannot follow its log. If it were stopped first, they would begin to
+    /// serve their lesser data.
+    private boolean blocksTheOthers() {
+        return cluster.seen().health() instanceof ClusterHealth.NoQuorum
+                && chosen.place().unit().running()
+                && cluster.isOutvoted(cluster.survivors());
     }
 
     /// A follower hears that an entry is committed after the client does, so the end of its log may be acknowledged.

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -50,6 +51,15 @@ public final class RecoverCluster implements Runbook {
     private static Refusal healthy(Ask ask, LostCluster cluster, ClusterHealth.Clear health, Refusals refusals) {
         var why = "It has not lost its quorum: " + health.quorum().words() + ".";
         var named = cluster.named(ask.target("X"));
+        for (var place : cluster.places()) {
+            if (named.contains(place.address()) && place.unit().masked()) {
+                return refusals.no(
+                        why + " " + place.unit().name() + " on " + place.address()
+                                + " is masked, so I cannot tell where its data lies.",
+                        "Type `" + Mask.lift(place.unit())
+                                + "` there, which starts nothing, and ask again: then I compare.");
+            }
+        }
         return cluster.survivors().stream()
                 .filter(one -> named.contains(one.place().address()))
                 .filter(one -> one.extent().isEmpty()

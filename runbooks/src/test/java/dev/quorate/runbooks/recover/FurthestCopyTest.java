@@ -46,6 +46,28 @@ class FurthestCopyTest {
     }
 
     @Test
+    void a_running_member_that_keeps_a_lesser_majority_from_serving_is_stopped_last() {
+        var stuck = new EndpointView.NotCurrent("it cannot read from a quorum");
+        var scene = Drawing.OLD
+                .of(3)
+                .revision(91)
+                .reading(2, stuck)
+                .reading(3, stuck)
+                .silent(1)
+                .host(1, host -> host.database = Optional.of(new DatabaseEnd(817, 830)));
+        assertThat(asking("10.0.1.1", scene).plan().steps().stream().map(Step::title))
+                .containsSequence("Stop and mask etcd2.service on 10.0.1.3", "Stop and mask etcd2.service on 10.0.1.1");
+    }
+
+    @Test
+    void nobody_is_told_to_replace_a_masked_member_whose_data_was_not_read() {
+        var scene = Drawing.OLD.of(3).leads(2).silent(1).host(1, SceneHost::fenced);
+        assertThat(asking("10.0.1.1", scene).refusal().text())
+                .contains("is masked", "then I compare")
+                .doesNotContain("replace member");
+    }
+
+    @Test
     void a_member_with_less_data_and_a_later_term_is_not_started_beside_the_furthest() {
         var scene = allStoppedTwoEmpty()
                 .host(2, SceneHost::wiped)
