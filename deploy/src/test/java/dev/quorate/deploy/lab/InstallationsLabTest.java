@@ -16,9 +16,9 @@ final class InstallationsLabTest {
     private static final String SECOND = """
         sudo tee /etc/systemd/system/etcd-events.service <<END
         [Service]
-        ExecStart=/usr/bin/etcd --name events%1$d --data-dir /var/lib/etcd-events/ \
-        --listen-client-urls http://10.0.1.%1$d:2383 --advertise-client-urls http://10.0.1.%1$d:2383 \
-        --listen-peer-urls http://10.0.1.%1$d:2382 --initial-advertise-peer-urls http://10.0.1.%1$d:2382 \
+        ExecStart=/usr/bin/etcd --name events# --data-dir /var/lib/etcd-events/ \
+        --listen-client-urls http://10.0.1.#:2383 --advertise-client-urls http://10.0.1.#:2383 \
+        --listen-peer-urls http://10.0.1.#:2382 --initial-advertise-peer-urls http://10.0.1.#:2382 \
         --initial-cluster events1=http://10.0.1.1:2382,events2=http://10.0.1.2:2382,events3=http://10.0.1.3:2382
         END
         sudo systemctl daemon-reload && sudo systemctl start etcd-events
@@ -36,7 +36,7 @@ final class InstallationsLabTest {
     void of_two_etcds_on_a_host_only_the_one_that_was_meant_is_touched(@TempDir Path other)
             throws InterruptedException {
         for (var host = 1; host <= Lab.HOSTS; host++) {
-            Lab.on(host, SECOND.formatted(host));
+            Lab.on(host, SECOND.replace("#", Integer.toString(host)));
         }
         try (var bot = LabBot.in(folder, Map.of())) {
             replaces(bot, "etcd2", "etcd-events");
