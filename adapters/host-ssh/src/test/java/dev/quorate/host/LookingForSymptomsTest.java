@@ -183,7 +183,7 @@ final class LookingForSymptomsTest {
         var systemctl = "systemctl() { printf '%s\\n' Id=etcd.service LoadState=loaded ActiveState=inactive"
                 + " UnitFileState=disabled MainPID=0 '' Id=kv-store.service LoadState=loaded ActiveState=activating"
                 + " UnitFileState=enabled MainPID=0; }\n";
-        assertThat(shell(systemctl + "roots=" + temporary + "; choose", "", "", ""))
+        assertThat(shell(systemctl + "roots=" + temporary + "; candidates=$(others); choose", "", "", ""))
                 .isEqualTo("kv-store.service\n");
     }
 

@@ -36,7 +36,7 @@ final class ShelfOfLines implements Spool {
 
     @Override
     public Writing begin(RunId run) {
-        throw new UnsupportedOperationException("specs put slices here themselves");
+        throw new UnsupportedOperationException("tests put slices here themselves");
     }
 
     @Override
