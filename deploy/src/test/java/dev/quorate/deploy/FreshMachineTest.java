@@ -31,6 +31,10 @@ final class FreshMachineTest {
         Files.createFile(temporary.resolve("deploy/target/lib/deploy-0.1.0.jar"));
         program("deploy/lab", "echo lab \"$@\"; mkdir -p \"$QUORATE_LAB_STATE\"");
         program("deploy/quorate", SERVES);
+        program("bin/shellcheck", "exit 0");
+        program("bin/go", "exit 0");
+        program("bin/gofmt", "exit 0");
+        Files.createDirectories(temporary.resolve("deploy/large.d/load"));
         program("bin/id", "echo 0");
         program("bin/mvn", "echo mvn \"$@\"");
         program("bin/apt-get", "exit 1");
@@ -72,7 +76,7 @@ final class FreshMachineTest {
     }
 
     @Test
-    void the_test_command_names_the_specs_that_it_leaves_out() throws IOException, InterruptedException {
+    void the_test_command_names_the_tests_that_it_leaves_out() throws IOException, InterruptedException {
         program("deploy/etcd-binary", "echo /bin/true");
         program("deploy/demo", "exit 0");
         program("deploy/proof", "exit 0");
@@ -80,7 +84,7 @@ final class FreshMachineTest {
         assertThat(ended.code()).isZero();
         assertThat(ended.said())
                 .contains("LEFT OUT", "mvn -Plong ", "-Dtest.groups=patient ")
-                .endsWith("\n4 passed, 0 failed\n");
+                .endsWith("\n6 passed, 0 failed\n");
     }
 
     @Test

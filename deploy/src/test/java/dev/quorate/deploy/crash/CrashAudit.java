@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Entry;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,11 +50,23 @@ final class CrashAudit {
                 cluster.leastTolerance() >= folder.incident().leastTolerance(),
                 "failure tolerance was down to " + cluster.leastTolerance());
         changes = Stream.concat(saves(), cluster.acts().stream()).toList();
-        expect(changes.size() == changes.stream().distinct().count(), "done twice: " + changes);
+        expect(
+                changes.stream().allMatch(act -> Collections.frequency(changes, act) <= planned(act, entries)),
+                "done twice: " + changes);
         if (end.equals("done")) {
             world(cluster);
         }
         return wrongs;
+    }
+
+    /// A recovery stops its survivor twice; everything else happens once.
+    private static long planned(String act, List<Entry> entries) {
+        return Math.max(
+                1,
+                Progress.of(entries).request().plan().steps().stream()
+                        .filter(step ->
+                                step.action() instanceof Action.Fence(var host, _) && act.equals("Fence " + host))
+                        .count());
     }
 
     private void record(List<Entry> entries) {

@@ -112,7 +112,7 @@ final class Drill implements AutoCloseable {
                 "the same data on " + expected,
                 SOON,
                 () -> expected.stream().map(gateway::data).distinct().count() == 1);
-        nothingIsLeft();
+        nothingIsLeft(expected);
         Lab.hurtAll("reboot");
         Await.holds("healthy voters on " + expected + " after a power cut", SOON, () -> areTheVoters(expected));
         assertThat(gateway.members(expected.getFirst()).keySet())
@@ -139,15 +139,19 @@ final class Drill implements AutoCloseable {
                                                 one.contains("://10.0.1." + host + ":") && one.endsWith(" voter")));
     }
 
-    private void nothingIsLeft() throws InterruptedException {
+    private void nothingIsLeft(List<Integer> voters) throws InterruptedException {
         for (var host = 1; host <= hosts; host++) {
             assertThat(Lab.on(
                                     host,
                                     "sudo find /run /etc -xdev -type f -name '*quorate*';"
-                                            + " systemctl show -p NeedDaemonReload,DropInPaths " + kind.unit())
+                                            + " systemctl show -p LoadState,NeedDaemonReload,DropInPaths "
+                                            + kind.unit())
                             .out())
                     .as("files of ours on host %s, and what systemd has loaded", host)
-                    .contains("NeedDaemonReload=no")
+
+                    // systemd 252 may want a reload of a retired host's masked unit however often it gets one.
+                    .containsAnyOf(
+                            "NeedDaemonReload=no", voters.contains(host) ? "NeedDaemonReload=no" : "LoadState=masked")
                     .noneMatch(line -> line.contains("quorate"));
         }
     }

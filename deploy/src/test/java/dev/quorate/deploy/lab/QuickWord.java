@@ -1,28 +1,23 @@
 package dev.quorate.deploy.lab;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
 
 /// Somebody who is in the room already, with the word on the tongue: the chat's client takes a second to
 /// start, in which a run walks two steps. Speaks the console's lines, see `Wire`.
 final class QuickWord implements AutoCloseable {
     private final SocketChannel bot;
-    private final BufferedReader lines;
 
     QuickWord(Path socket, String person) {
         try {
             bot = SocketChannel.open(StandardProtocolFamily.UNIX);
             bot.connect(UnixDomainSocketAddress.of(socket));
-            lines = new BufferedReader(Channels.newReader(bot, StandardCharsets.UTF_8));
             write("{\"as\":\"" + person + "\"}");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -32,19 +27,6 @@ final class QuickWord implements AutoCloseable {
     void says(String word) {
         try {
             write("{\"say\":\"" + word + "\"}");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private String lineWith(String... signs) {
-        try {
-            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (Arrays.stream(signs).allMatch(line::contains)) {
-                    return line;
-                }
-            }
-            throw new AssertionError("the bot hung up before it said " + Arrays.toString(signs));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
