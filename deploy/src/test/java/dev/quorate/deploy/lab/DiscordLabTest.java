@@ -186,8 +186,8 @@ final class DiscordLabTest {
     }
 
     private static boolean ended(Optional<ObjectNode> card) {
-        return card.filter(message -> message.path("components").isEmpty()
-                        && message.path("content").asText().contains("done"))
+        return card.filter(message -> message.findValues("custom_id").isEmpty()
+                        && FakeDiscord.readsWithoutEmbeds(message).startsWith("**Done:"))
                 .isPresent();
     }
 
