@@ -117,6 +117,8 @@ final class DiscordLabTest {
                 slack.person(BOB_IN_SLACK).clicks(CHANNEL, there, "approve");
                 isToldToItsEnd(slack, there);
                 isToldToItsEnd(discord, here);
+            } finally {
+                keep("slack-and-discord.txt", slack.transcript(CHANNEL) + "\n\n" + discord.transcript(OPS));
             }
             assertThat(slack.violations()).isEmpty();
             assertThat(discord.violations()).isEmpty();
