@@ -45,4 +45,9 @@ record FencedHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
     public Following follow(Address host, String unit, Consumer<String> line) {
         return hosts.follow(host, unit, line);
     }
+
+    @Override
+    public void readAhead(Address host, String dataDirectory, Duration deadline) {
+        hosts.readAhead(host, dataDirectory, deadline);
+    }
 }

@@ -2,9 +2,12 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdPort;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
+import io.etcd.jetcd.api.HashRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.StatusRequest;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -35,9 +38,14 @@ final class Hashing {
         var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
         var channel = dialer.channel(endpoint, within);
         try {
-            return MaintenanceGrpc.newBlockingStub(logins.on(channel, endpoint, deadline))
-                    .withDeadline(deadline)
-                    .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
+            var etcd = MaintenanceGrpc.newBlockingStub(logins.on(channel, endpoint, deadline))
+                    .withDeadline(deadline);
+            var status = etcd.status(StatusRequest.getDefaultInstance());
+            if (status.getDbSize() > EtcdPort.LARGE_BYTES && status.getHeader().getRevision() >= revision) {
+                // This older call touches every page while writes go on. Its result fits no revision.
+                etcd.hash(HashRequest.getDefaultInstance());
+            }
+            return etcd.hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
         } finally {
             channel.shutdownNow();
         }

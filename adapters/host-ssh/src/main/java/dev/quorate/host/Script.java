@@ -22,6 +22,7 @@ enum Script {
     RECEIVE_SNAPSHOT("receive-snapshot", "on-data"),
     RESTORE_DATA("restore-data", "on-data"),
     LOG_END("log-end"),
+    READ_AHEAD("read-ahead"),
     FOLLOW("follow"),
     /// Not run by itself: what stands before each act.
     READY("ready"),
@@ -66,7 +67,7 @@ enum Script {
                     ENABLE,
                     RECEIVE_SNAPSHOT,
                     RESTORE_DATA -> true;
-            case LOOK, LOG_END, FOLLOW, READY, AFTER_ACT -> false;
+            case LOOK, LOG_END, READ_AHEAD, FOLLOW, READY, AFTER_ACT -> false;
         };
     }
 

@@ -78,6 +78,13 @@ public final class SshHosts implements HostPort, AutoCloseable {
         return JournalFollowing.start(link(host), unit, redaction, clock, line);
     }
 
+    @Override
+    public void readAhead(Address host, String dataDirectory, Duration deadline) {
+        if (Words.isPath(dataDirectory)) {
+            var _ = linkForData(host).run(Command.of(Script.READ_AHEAD, dataDirectory), Deadline.in(deadline));
+        }
+    }
+
     /// Closes all connections; what still runs on a host there ends by its own time limit.
     @Override
     public void close() {
@@ -90,12 +97,14 @@ public final class SshHosts implements HostPort, AutoCloseable {
                 || action instanceof Action.BackUpData
                 || action instanceof Action.SendSnapshot
                 || action instanceof Action.RestoreData;
-        return isLong
-                ? linksForData.computeIfAbsent(action.host(), address -> new Link(address, dialer))
-                : link(action.host());
+        return isLong ? linkForData(action.host()) : link(action.host());
     }
 
     private Link link(Address host) {
         return links.computeIfAbsent(host, address -> new Link(address, dialer));
+    }
+
+    private Link linkForData(Address host) {
+        return linksForData.computeIfAbsent(host, address -> new Link(address, dialer));
     }
 }

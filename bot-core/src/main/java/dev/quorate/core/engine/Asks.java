@@ -79,7 +79,7 @@ final class Asks {
         var remembered = new FurthestSeen(parts.store().sightings(), ledger).in(seen);
         var planned = runbook.plan(
                 new Ask(wanted.runbook(), queue.name(), wanted.slots(), wanted.reason(), asker),
-                new Hashes(queue.cluster().etcd(), parts.clock()).before(runbook, remembered));
+                new Hashes(queue.cluster(), parts.clock()).before(runbook, remembered));
         return planned instanceof Plan plan && !wanted.preview()
                 ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
                 : planned;

@@ -34,6 +34,6 @@ record CloserLook(Engine.Watched cluster, Clock clock) {
         if (wanted.contains(Detail.WRITES)) {
             closer = new Writes(cluster.etcd()).in(closer);
         }
-        return wanted.contains(Detail.HASHES) ? new Hashes(cluster.etcd(), clock).in(closer) : closer;
+        return wanted.contains(Detail.HASHES) ? new Hashes(cluster, clock).in(closer) : closer;
     }
 }

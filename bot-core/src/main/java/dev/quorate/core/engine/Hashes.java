@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Detail;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 
 /// Asks the healthy voters for the hash of their data, one after the other and the leader last: what a member
 /// applies waits while it hashes.
-record Hashes(EtcdPort etcd, Clock clock) {
+record Hashes(Engine.Watched cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /// A slow disk reads so much in a second.
     private static final long BYTES_A_SECOND = 16 * 1024 * 1024;
@@ -39,7 +40,7 @@ record Hashes(EtcdPort etcd, Clock clock) {
                 .sorted(Comparator.comparing(
                         (MemberData one) -> one.member().id().equals(health.leader())))
                 .toList();
-        return members.size() < 2 ? seen : seen.with(hashes(members));
+        return members.size() < 2 ? seen : seen.with(hashes(seen, members));
     }
 
     /// The look that a plan is made from. Whose data is right matters where etcd says that some is corrupt, and where a
@@ -54,37 +55,53 @@ record Hashes(EtcdPort etcd, Clock clock) {
                 : seen;
     }
 
-    private Map<MemberId, DataHash> hashes(List<MemberData> members) throws InterruptedException {
+    private Map<MemberId, DataHash> hashes(ClusterState seen, List<MemberData> members) throws InterruptedException {
         var furthest = MemberData.furthest(members).orElseThrow();
         var lacking = members.stream().filter(one -> one.lacks(furthest)).toList();
         if (!lacking.isEmpty()) {
             // They will never have the highest revision, and may agree among themselves.
             var common = lacking.stream().mapToLong(MemberData::revision).min().orElse(0);
-            return hashes(members, one -> lacking.contains(one) ? common : furthest.revision());
+            return hashes(seen, members, one -> lacking.contains(one) ? common : furthest.revision());
         }
-        var told = hashes(members, _ -> furthest.revision());
+        var told = hashes(seen, members, _ -> furthest.revision());
         for (var tries = 1; tries < TRIES && revisions(told).size() > 1; tries++) {
             var newest = revisions(told).last();
-            told = hashes(members, _ -> newest);
+            told = hashes(seen, members, _ -> newest);
         }
         return told;
     }
 
-    private Map<MemberId, DataHash> hashes(List<MemberData> members, ToLongFunction<MemberData> revision)
+    private Map<MemberId, DataHash> hashes(
+            ClusterState seen, List<MemberData> members, ToLongFunction<MemberData> revision)
             throws InterruptedException {
         var told = new HashMap<MemberId, DataHash>();
         for (var one : members) {
+            readAhead(seen, one);
             told.put(one.member().id(), hash(one, revision.applyAsLong(one)));
         }
         return told;
     }
 
+    /// etcd reads page by page what is not in memory. Its host reads the file in one go, several times as fast.
+    private void readAhead(ClusterState seen, MemberData one) {
+        var host = one.endpoint().address();
+        if (one.bytes() > EtcdPort.LARGE_BYTES) {
+            seen.facts(host)
+                    .flatMap(HostView.Facts::data)
+                    .ifPresent(data -> cluster.hosts().readAhead(host, data.path(), deadline(one)));
+        }
+    }
+
+    private static Duration deadline(MemberData one) {
+        return DEADLINE.plusSeconds(one.bytes() / BYTES_A_SECOND);
+    }
+
     private DataHash hash(MemberData one, long revision) throws InterruptedException {
-        var deadline = DEADLINE.plusSeconds(one.bytes() / BYTES_A_SECOND);
-        var hash = etcd.hash(one.endpoint(), revision, deadline);
+        var deadline = deadline(one);
+        var hash = cluster.etcd().hash(one.endpoint(), revision, deadline);
         for (var tries = 1; hash instanceof DataHash.Behind && tries < TRIES; tries++) {
             clock.pause(BETWEEN);
-            hash = etcd.hash(one.endpoint(), revision, deadline);
+            hash = cluster.etcd().hash(one.endpoint(), revision, deadline);
         }
         return hash;
     }

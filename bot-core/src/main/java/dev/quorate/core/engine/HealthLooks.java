@@ -60,7 +60,7 @@ final class HealthLooks {
                 return seen.with(before.hashes());
             }
         }
-        var hashed = new Hashes(cluster.etcd(), clock).in(seen);
+        var hashed = new Hashes(cluster, clock).in(seen);
         if (DataComparison.of(hashed, health) instanceof DataComparison.Equal) {
             known.put(seen.name(), new Known(hashed.hashes(), clock.elapsed()));
         }

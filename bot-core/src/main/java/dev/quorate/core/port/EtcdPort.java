@@ -13,6 +13,9 @@ import java.util.List;
 /// One cluster's etcd API. Every call goes to exactly one endpoint, on a client of its own, with a deadline;
 /// nothing is retried underneath.
 public interface EtcdPort {
+    /// A larger database is brought into memory before it is hashed, so that writes do not wait for the disk.
+    long LARGE_BYTES = 256L << 20;
+
     /// Status, a linearizable read, and after it on the same endpoint the member list and the alarms. Never
     /// throws for what the endpoint does or fails to do; answers within the deadline.
     EndpointView look(Url endpoint, Duration deadline);

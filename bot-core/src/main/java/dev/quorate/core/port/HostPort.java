@@ -28,6 +28,9 @@ public interface HostPort {
         return readLog(host, dataDirectory, deadline);
     }
 
+    /// Has the host read a member's database into its page cache. Changes nothing; a failure only costs time later.
+    default void readAhead(Address host, String dataDirectory, Duration deadline) {}
+
     /// Does it once, and looks at the host in the same visit right after it. The look is a gift: without
     /// one, and after everything but Done, the caller looks by itself. It may take from the look before what
     /// no act of ours touches: the host's clock, its free space, the version of the program.
