@@ -30,7 +30,7 @@ prepare_trials() { # CHOICES of the lab
   work=$(mktemp -d /tmp/quorate-speed.XXXXXX)
   trap end_trials EXIT
   deploy_lab down >/dev/null
-  deploy_lab up "$@" >/dev/null
+  deploy_lab up --discovery "$@" >/dev/null
 }
 
 end_trials() {

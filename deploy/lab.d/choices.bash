@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # What the lab is made of: chosen by `up`, remembered in the state directory until `down`.
 
-flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way)
+flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way wal-dir quadlet docker kubeadm)
 suites=(bookworm trixie)
 
-declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]=no [etcd]='' [disk]='' [members]=3 [spare]=0)
+declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0)
 
 choose() { # what `up` was called with
   local given=""
@@ -12,12 +12,13 @@ choose() { # what `up` was called with
   while (($# > 0)); do
     case $1 in
       --tls | --static) choice[${1#--}]=yes ;;
+      --discovery) choice[static]=no ;;
       --flavor | --suite | --etcd | --disk | --members | --spare)
         (($# > 1)) || refuse "deploy/lab up $1 needs a value; see deploy/lab help"
         choice[${1#--}]=$2
         shift
         ;;
-      -*) refuse "deploy/lab up does not know '$1'; it knows --flavor, --suite, --etcd, --tls, --static, --disk, --members and --spare" ;;
+      -*) refuse "deploy/lab up does not know '$1'; it knows --flavor, --suite, --etcd, --tls, --static, --discovery, --disk, --members and --spare" ;;
       *)
         [[ -z $given ]] || refuse "deploy/lab up takes one number of hosts, not '$given' and '$1'."
         given=$1
@@ -33,19 +34,23 @@ refuse_bad_choices() {
   [[ ${choice[hosts]} =~ ^[1-9]$ ]] || refuse "deploy/lab up takes a number of hosts from 1 to 9, not '${choice[hosts]}'."
   need_one_of flavor "${flavors[@]}"
   need_one_of suite "${suites[@]}"
+  use_flavor
+  # Quadlets came with trixie, and an image wants an etcd that is linked statically.
+  if has_containers; then choice[suite]=trixie choice[etcd]=${choice[etcd]:-3.6.17}; fi
   refuse_bad_etcd
   [[ ${choice[disk]:-1G} =~ ^[1-9][0-9]{0,4}[MG]$ ]] || refuse "deploy/lab up --disk takes a size as in 500M or 8G, not '${choice[disk]}'."
   need_between spare 0 $((choice[hosts] - 1))
   local may=$((choice[hosts] - choice[spare]))
   choice[members]=${choice[members]:-$may}
   need_between members 1 "$may"
+  if ((choice[members] == may)); then : "${choice[static]:=yes}"; else : "${choice[static]:=no}"; fi
   ((choice[members] == may)) || has_proxies \
     || refuse "Only etcd before 3.6 has proxies, and only discovery makes them; here each host is a member or, with --spare, has no etcd."
 }
 
 refuse_bad_etcd() {
   # What the suite has needs no building.
-  [[ ${choice[etcd]} != "$(etcd_of_suite)" ]] || choice[etcd]=
+  has_containers || [[ ${choice[etcd]} != "$(etcd_of_suite)" ]] || choice[etcd]=
   [[ ${choice[etcd]:-3.5.0} =~ ^3\.([5-9]|[1-9][0-9])\.[0-9]{1,3}$ ]] \
     || refuse "deploy/lab up --etcd takes a release from 3.5.0 on, as in 3.6.17, not '${choice[etcd]}'; --suite bookworm has $(etcd_of_suite bookworm)."
   # It ignores discovery without a word, and each member founds a cluster of its own.
@@ -101,7 +106,7 @@ choices_in_words() {
   local words="${choice[hosts]} --flavor ${choice[flavor]} --suite ${choice[suite]}"
   [[ -z ${choice[etcd]} ]] || words+=" --etcd ${choice[etcd]}"
   [[ ${choice[tls]} == no ]] || words+=" --tls"
-  ! is_static || words+=" --static"
+  is_static || words+=" --discovery"
   [[ -z ${choice[disk]} ]] || words+=" --disk ${choice[disk]}"
   ((choice[members] + choice[spare] == choice[hosts])) || words+=" --members ${choice[members]}"
   ((choice[spare] == 0)) || words+=" --spare ${choice[spare]}"

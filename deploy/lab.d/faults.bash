@@ -46,12 +46,13 @@ break_by_kill() {
 # Restart= would revive it, in 10 s or in 0.1 s. After a stop systemd leaves a unit alone until somebody starts it.
 kill_etcd() {
   in_host "$1" sh -c 'systemctl kill --signal=KILL "$1"; systemctl stop "$1"' sh "$etcd_unit"
+  etcd_is_not_running "$1" || signal_etcd "$1" KILL
   await 5 etcd_is_not_running "$1" || fail "etcd on $(name_of "$1") does not die"
 }
 
 break_by_wipe() {
   kill_etcd "$1"
-  in_host "$1" find "$etcd_data" -mindepth 1 -delete
+  in_host "$1" find "$etcd_data" ${etcd_log:+"$etcd_log"} -mindepth 1 -delete
   # What Restart= would do by itself in most flavors.
   in_host "$1" systemctl start --no-block "$etcd_unit"
   if is_proxy "$1"; then
@@ -115,6 +116,7 @@ break_by_reboot() {
 
 break_by_stop_etcd() {
   in_host "$1" systemctl stop "$etcd_unit"
+  etcd_is_not_running "$1" || signal_etcd "$1" TERM
   say "stopped $etcd_unit on $(name_of "$1")"
 }
 
@@ -124,6 +126,11 @@ break_by_freeze_etcd() {
 }
 
 etcd_pids() { # HOST
+  local pid
+  if has_containers; then
+    for pid in $(pids_in "$(cgroup_of "node$1")"); do ! grep -qsx etcd "/proc/$pid/comm" || echo "$pid"; done
+    return
+  fi
   find "$(cgroup_of "node$1")" -path "*/$etcd_unit/cgroup.procs" -exec cat {} + 2>/dev/null || true
 }
 
@@ -149,7 +156,7 @@ disk_is_filled() { [[ -e $(root_of "$1")$(runaway_log) ]]; }
 
 data_of() { echo "$(root_of "$1")$etcd_data"; }
 
-has_no_data() { [[ ! -d $(data_of "$1")/member/wal && ! -d $(data_of "$1")/proxy ]]; }
+has_no_data() { [[ ! -d $(root_of "$1")${etcd_log:-$etcd_data/member/wal} && ! -d $(data_of "$1")/proxy ]]; }
 
 lab_heal() { # [HOST]
   need_lab

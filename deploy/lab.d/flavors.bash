@@ -2,9 +2,11 @@
 # How etcd stands on a host. A flavor names its `etcd_unit`, its `etcd_data` directory and what its unit does `after_failure`, and
 # writes the settings into the place where the unit looks for them. Its files come from its own rootfs.
 
-etcd_unit='' etcd_data='' after_failure=''
-
 use_flavor() {
+  # What only some flavors say otherwise.
+  etcd_unit='' etcd_data='' etcd_log='' after_failure='' engine_packages='' engine_data=''
+  add_to_layer() { :; }
+  enable_etcd() { systemctl --quiet --root="$(root_of "$1")" enable "$etcd_unit"; }
   # shellcheck source=/dev/null
   source "$parts/flavors/${choice[flavor]}/flavor.bash"
 }
@@ -15,7 +17,7 @@ install_flavor() { # HOST TOKEN
   copy_rootfs "$parts/flavors/${choice[flavor]}/rootfs" "$root"
   ! has_tls || certify_host "$1"
   write_settings "$1" "$2"
-  is_spare "$1" || systemctl --quiet --root="$root" enable "$etcd_unit"
+  is_spare "$1" || enable_etcd "$1"
 }
 
 # Lines of a name and a value, the names those of etcd's flags.

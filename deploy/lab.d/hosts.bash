@@ -35,6 +35,7 @@ make_disk() {
   directory=$(directory_of "$1")
   mkdir -p "$directory/disk" "$directory/root"
   truncate --size "$host_disk" "$directory/disk.img"
+  ! has_containers || truncate --size +1G "$directory/disk.img"
   # No reserve for root: an overlay writes as root whoever writes, so etcd would live on it.
   mkfs.ext4 -q -m 0 -L "$(name_of "$1")" -E lazy_itable_init=1,lazy_journal_init=1,nodiscard "$directory/disk.img"
   mount -o loop "$directory/disk.img" "$directory/disk"
@@ -58,6 +59,7 @@ make_data_disk() { # HOST
 # An etcd other than the suite's lies over the base image, once for all hosts.
 lower_layers() {
   [[ -z ${choice[etcd]} ]] || printf '%s:' "$state/etcd"
+  ! has_containers || printf '%s:' "$(engine_layer)"
   base_image
 }
 
@@ -69,6 +71,7 @@ make_etcd_layer() {
   programs=$(dirname "$(etcd_programs)")
   install -d "$state/etcd/usr/bin"
   install "$programs"/{etcd,etcdctl,etcdutl} "$state/etcd/usr/bin/"
+  ! has_containers || make_images "$state/etcd"
 }
 
 # Drawn for all hosts before the first one is made, since a static list names them all.
@@ -112,9 +115,11 @@ names_of_all_hosts() {
 }
 
 power_on() { # HOST
+  local more
+  mapfile -t more < <(engine_options "$1")
   SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 launch "node$1" "$(directory_of "$1")/console.log" \
     "$parts/boot-and-reboot" "$(port_of "$1")" systemd-nspawn --quiet --directory="$(root_of "$1")" --boot --register=no --keep-unit --machine="$(machine_of "$1")" \
-    --hostname="$(name_of "$1")" --network-bridge="$bridge" --resolv-conf=off --timezone=off --link-journal=no --console=pipe
+    --hostname="$(name_of "$1")" --network-bridge="$bridge" --resolv-conf=off --timezone=off --link-journal=no --console=pipe "${more[@]}"
 }
 
 # As pulling the plug: no unit is stopped.
@@ -178,7 +183,8 @@ is_proxying() { etcd_is_healthy "$1" && ! listens_for_peers "$1"; }
 
 # A spare host stays one until somebody starts its etcd.
 is_idle_spare() { # HOST
-  is_spare "$1" && has_no_data "$1" && [[ $(in_host "$1" systemctl show "$etcd_unit" -p ActiveState --value 2>/dev/null) == inactive ]]
+  is_spare "$1" && has_no_data "$1" && etcd_is_not_running "$1" \
+    && [[ $(in_host "$1" systemctl show "$etcd_unit" -p ActiveState --value 2>/dev/null) =~ ^(in)?active$ ]]
 }
 
 log_in() { # HOST [COMMAND...]

@@ -17,7 +17,6 @@ lab_up() { # [N] [CHOICE...]
   fetch_parts "$@"
   clean_if_half_there
   refuse_if_subnet_is_taken
-  use_flavor
   bring_up
 }
 
@@ -37,6 +36,7 @@ fetch_parts() { # [N] [CHOICE...], as chosen
     flock 9
     install_missing_packages
     build_base_unless_cached
+    build_engine_layer_unless_cached
     [[ -z ${choice[etcd]} ]] || etcd_programs >/dev/null
   ) 9>"$cache/lock"
 }

@@ -33,7 +33,7 @@ record HostRendering(Call.Render call, Clock clock, Streams streams) {
         var seen = new ClusterLook(clock, Checking.LOOK).at(watch);
         return switch (Provisioning.of(seen, watch.inventory().id(), call.host())) {
             case Provisioning.Fit(var rendering) -> {
-                var files = new RenderedFiles(call.host(), rendering);
+                var files = new RenderedFiles(call.host(), rendering, Optional.empty());
                 yield streams.print(call.json(), files.json(clock.now()), files.lines());
             }
             case Provisioning.Unfit(var refusal) -> refuse(refusal);

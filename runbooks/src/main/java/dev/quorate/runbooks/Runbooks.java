@@ -1,6 +1,9 @@
 package dev.quorate.runbooks;
 
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.care.Defragment;
+import dev.quorate.runbooks.care.RestartMember;
+import dev.quorate.runbooks.care.SaveBackup;
 import dev.quorate.runbooks.grow.AddMember;
 import dev.quorate.runbooks.grow.PromoteMember;
 import dev.quorate.runbooks.grow.PromoteProxy;
@@ -24,6 +27,9 @@ public final class Runbooks {
                 new RemoveMember(),
                 new MoveMember(),
                 new RecoverCluster(),
-                new RestoreCluster());
+                new RestoreCluster(),
+                new RestartMember(),
+                new SaveBackup(),
+                new Defragment());
     }
 }

@@ -25,7 +25,11 @@ final class Acts {
 
     private final Redaction redaction;
 
-    Acts(Redaction redaction) {
+    private final String walDirectory;
+
+    /// `walDirectory` is empty where the log lies with the data.
+    Acts(Redaction redaction, String walDirectory) {
+        this.walDirectory = walDirectory;
         this.redaction = redaction;
     }
 
@@ -35,19 +39,22 @@ final class Acts {
 
     /// `look` runs after the act in the same visit.
     Visited act(Action.OnHost action, Optional<Command> look, Link link, Deadline deadline) {
-        var fault = fault(action);
+        var fault =
+                fault(action).or(() -> walDirectory.isEmpty() ? Optional.empty() : notAData(walDirectory, "member"));
         if (fault.isPresent()) {
             return blindly(new Outcome.Refused(fault.get() + "; nothing was sent to " + action.host() + "."));
         }
         var alone = action instanceof Action.CommitLog(var host, var directory)
-                ? new Logs(redaction).tail(host, link, directory, deadline).map(tail -> tail.commit(directory))
+                ? new Logs(redaction, walDirectory)
+                        .tail(host, link, directory, deadline)
+                        .map(tail -> tail.commit(directory))
                 : Optional.of(command(action));
         if (alone.isEmpty()) {
             return blindly(new Outcome.NotNow(
                     "The end of the log on " + action.host() + " cannot be read; nothing was changed."));
         }
         var command = look.map(alone.get()::thenLook).orElse(alone.get());
-        return switch (link.run(command, deadline)) {
+        return switch (link.run(command.withLogIn(walDirectory), deadline)) {
             case Answer.NotSent(_, var why, var instead) ->
                 blindly(new Outcome.Refused(action.host() + ": " + why + "; nothing was changed. " + instead));
             case Answer.Lost(var obstacle, var why) ->

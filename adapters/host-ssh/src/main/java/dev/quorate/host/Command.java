@@ -14,7 +14,16 @@ import java.util.stream.Stream;
 
 /// One run of a script: its arguments and what it reads on stdin; `after` runs in the same shell if it
 /// ended well.
-record Command(Script script, List<String> arguments, Input input, Optional<Command> after) {
+record Command(Script script, List<String> arguments, Input input, Optional<Command> after, String walDirectory) {
+    Command(Script script, List<String> arguments, Input input, Optional<Command> after) {
+        this(script, arguments, input, after, "");
+    }
+
+    /// For a member whose log lies apart from its data; scripts read that as `QUORATE_WAL`.
+    Command withLogIn(String directory) {
+        return new Command(script, arguments, input, after, directory);
+    }
+
     /// What a script reads: a text, a file of ours as it is, or questions that its answers raise.
     sealed interface Input permits Text, Contents, Questions {
         void into(OutputStream stdin) throws IOException;
@@ -56,7 +65,7 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
 
     /// Shows how this one ended and then looks, within one visit and one deadline.
     Command thenLook(Command look) {
-        return new Command(script, arguments, input, Optional.of(look));
+        return new Command(script, arguments, input, Optional.of(look), walDirectory);
     }
 
     /// All that it reads: our word, where it waits for it, and its input.
@@ -80,7 +89,8 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
     /// late: an act waits for our word then.
     String line(String user, Duration remaining) {
         var atMost = remaining.minus(WAY_BACK);
-        return asRoot(user) + "timeout -k 1 " + seconds(atMost.compareTo(AT_LEAST) < 0 ? AT_LEAST : atMost) + " sh -c "
+        return asRoot(user) + "timeout -k 1 " + seconds(atMost.compareTo(AT_LEAST) < 0 ? AT_LEAST : atMost)
+                + (walDirectory.isEmpty() ? "" : " env QUORATE_WAL=" + quoted(walDirectory)) + " sh -c "
                 + quoted(text()) + " " + script.title() + words();
     }
 

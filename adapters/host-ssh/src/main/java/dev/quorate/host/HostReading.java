@@ -1,5 +1,7 @@
 package dev.quorate.host;
 
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView.ConfigFile;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// What a report says of its host, as the core's nouns.
 ///
@@ -53,7 +56,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                 data.map(this::freeBytes).orElse(0L),
                 data.map(this::memberBytes).orElse(0L),
                 version(),
-                report.values("tool"),
+                tools(),
                 data.map(this::symptoms).orElse(Symptoms.NONE),
                 printedVersions().or(() -> remembered).map(Versions::tools).orElse(Map.of()));
     }
@@ -81,7 +84,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
     /// The data directory that counts, where it is known and could be looked at at all. A slash at its end means
     /// nothing.
     Optional<String> directory() {
-        return told.or(() -> unit().flatMap(unit -> unit.setting("ETCD_DATA_DIR")))
+        return told.or(() -> unit().flatMap(unit -> unit.onHost("ETCD_DATA_DIR")))
                 .map(path -> path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path)
                 .filter(Words::isPath);
     }
@@ -95,7 +98,38 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
     }
 
     boolean describes(String path) {
-        return report.section("directory", path).isPresent();
+        return report.section("directory", path).isPresent()
+                && report.text("log-apart").equals(walDirectory());
+    }
+
+    /// Empty where the log lies with the data.
+    String walDirectory() {
+        return report.value("log-apart")
+                .or(() -> unit().flatMap(UnitFacts::walDirectory))
+                .filter(Words::isPath)
+                .orElse("");
+    }
+
+    Optional<String> loggingContainer() {
+        return unit().flatMap(unit -> ContainerRun.of(unit.expanded(unit.arguments())))
+                .filter(run -> run.engine().equals("podman") && run.detaches())
+                .flatMap(run -> run.values("--name").findFirst())
+                .filter(Words::isSuffix);
+    }
+
+    /// The image's own tool fits its etcd, so it comes first.
+    private List<String> tools() {
+        var inImage = container()
+                .filter(one -> !one.isPod() || report.has("ctr"))
+                .flatMap(one -> one.version()
+                        .map(version -> (one.isPod() ? "ctr" : one.engine()) + ":" + one.image()
+                                + (version.hasEtcdutl() ? "#etcdutl" : "#etcdctl")));
+        return Stream.concat(inImage.filter(Words::isEtcdTool).stream(), report.values("tool").stream())
+                .toList();
+    }
+
+    private Optional<Container> container() {
+        return unit().flatMap(UnitFacts::container);
     }
 
     /// What the programs themselves printed in this visit, where they were asked.
@@ -123,7 +157,11 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
     }
 
     private Optional<Version> version() {
-        return printedVersion().or(() -> remembered.flatMap(Versions::etcd)).or(this::versionOfImage);
+        return container()
+                .flatMap(Container::version)
+                .or(this::printedVersion)
+                .or(() -> remembered.flatMap(Versions::etcd))
+                .or(this::versionOfImage);
     }
 
     /// Container Linux's wrapper starts an image; its tag is the only version on the host.
@@ -137,12 +175,15 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
         var holders = Holders.read(report.values("holder"));
         var foreign = holders.foreign();
         // Its files tell a manager whose etcd is down, and which one is behind a kubelet.
-        var installed = report.value("manager")
-                .filter(name -> Distribution.named(name).isPresent() || name.equals(Holders.STATIC_POD));
-        if (installed.isPresent() && (foreign.isPresent() || unit().isEmpty())) {
+        var installed =
+                report.value("manager").filter(name -> Distribution.named(name).isPresent());
+        if (installed.isPresent()
+                && (foreign.isPresent() || unit().isEmpty() || container().isPresent())) {
             return new Foreign(installed.get());
         }
-        if (foreign.isPresent()) {
+        if (foreign.isPresent()
+                && unit().filter(unit -> unit.container().isPresent() && !unit.stopped())
+                        .isEmpty()) {
             return new Foreign(foreign.get());
         }
         return unit().<Owner>map(Unit::new).orElseGet(() -> new Nobody(holders.words() + "; " + notInstalled()));
@@ -159,13 +200,14 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
     private Optional<UnitFacts> unit() {
         return UnitReading.of(report.text("properties"))
                 .filter(UnitReading::isInstalled)
-                .map(unit -> unit.facts(
-                        DropIns.read(report.text("drop-ins")),
-                        report.values("settings"),
-                        config(unit),
-                        report.values("settings-of-ours").stream()
-                                .flatMap(line -> DropIns.read(line).stream())
-                                .toList()));
+                .flatMap(unit -> new ContainerReading(report, unit)
+                        .around(unit.facts(
+                                DropIns.read(report.text("drop-ins")),
+                                report.values("settings"),
+                                config(unit),
+                                report.values("settings-of-ours").stream()
+                                        .flatMap(line -> DropIns.read(line).stream())
+                                        .toList())));
     }
 
     /// Where the file that it names could not be read, it has no settings, and no plan is made on it.
@@ -184,7 +226,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                         seen.has("mode"),
                         mode[0],
                         mode.length > 1 ? mode[1] : "",
-                        seen.values("entry"),
+                        seen.values("entry").stream().distinct().toList(),
                         seen.value("wal").flatMap(HostReading::wal))
                 .at(times(seen.text("mode")));
     }

@@ -36,6 +36,7 @@ final class JournalFollowing implements Following {
 
     private final Link link;
     private final String unit;
+    private final String container;
     private final Clock clock;
     private final JournalLines lines;
     private final long began = System.nanoTime();
@@ -44,7 +45,8 @@ final class JournalFollowing implements Following {
     private volatile boolean closed;
     private volatile @Nullable OutputStream stdin;
 
-    private JournalFollowing(Link link, String unit, Clock clock, JournalLines lines) {
+    private JournalFollowing(Link link, String unit, String container, Clock clock, JournalLines lines) {
+        this.container = container;
         this.link = link;
         this.unit = unit;
         this.clock = clock;
@@ -54,12 +56,14 @@ final class JournalFollowing implements Following {
         this.thread = Thread.ofPlatform().daemon().name("journal of " + unit).unstarted(this::follow);
     }
 
-    static Following start(Link link, String unit, Redaction redaction, Clock clock, Consumer<String> sink) {
+    /// `container` is one of podman whose log may be a file, or empty.
+    static Following start(
+            Link link, String unit, String container, Redaction redaction, Clock clock, Consumer<String> sink) {
         if (!Words.isUnit(unit)) {
             LOG.warn("no journal is followed: the unit has a name that no command may name");
             return () -> {};
         }
-        var following = new JournalFollowing(link, unit, clock, new JournalLines(redaction, sink));
+        var following = new JournalFollowing(link, unit, container, clock, new JournalLines(redaction, sink));
         following.thread.start();
         following.waitUntilSent();
         return following;
@@ -129,7 +133,7 @@ final class JournalFollowing implements Following {
         var age = Long.toString(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began));
         lines.beginAnew();
         var from = lines.from() > 0 ? Long.toString(lines.from()) : "";
-        var command = Command.of(Script.FOLLOW, unit, lines.cursor(), age, from);
+        var command = Command.of(Script.FOLLOW, unit, lines.cursor(), age, from, container);
         var running = session.exec(command.endlessLine(link.user(), LONGEST));
         stdin = running.getOutputStream();
         sent.countDown();

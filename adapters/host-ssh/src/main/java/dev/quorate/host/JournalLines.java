@@ -8,6 +8,8 @@ import dev.quorate.core.redaction.Redaction;
 import dev.quorate.core.run.Remark;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
 
 /// Turns the lines of follow.sh into lines for people, and remembers how far we came.
@@ -21,6 +23,7 @@ final class JournalLines {
 
     private final KeyBlocks redaction;
     private final Consumer<String> sink;
+    private final ContainerLog file = new ContainerLog();
     private String cursor = "";
 
     /// The last entry of the visit before, with which the host begins if it still has it; empty when it came.
@@ -51,6 +54,13 @@ final class JournalLines {
     void take(String line) {
         if (line.startsWith(FROM)) {
             start(line.substring(FROM.length()));
+            return;
+        }
+        if (ContainerLog.isOne(line)) {
+            file.take(line, Instant.EPOCH.plus(from, ChronoUnit.MICROS))
+                    .map(redaction::next)
+                    .map(Remark::ofHost)
+                    .ifPresent(sink);
             return;
         }
         try {

@@ -20,7 +20,11 @@ final class Logs {
 
     private final Redaction redaction;
 
-    Logs(Redaction redaction) {
+    private final String walDirectory;
+
+    /// `walDirectory` is empty where the log lies with the data.
+    Logs(Redaction redaction, String walDirectory) {
+        this.walDirectory = walDirectory;
         this.redaction = redaction;
     }
 
@@ -73,7 +77,7 @@ final class Logs {
                 directory,
                 Integer.toString(count),
                 use.name().toLowerCase(Locale.ROOT));
-        return switch (link.run(command, stream, deadline)) {
+        return switch (link.run(command.withLogIn(walDirectory), stream, deadline)) {
             case Answer.NotSent(_, var why, var instead) ->
                 notRead(host + ": " + why + "; nothing was read. " + instead);
             case Answer.Lost(var obstacle, var why) ->

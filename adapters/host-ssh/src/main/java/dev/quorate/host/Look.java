@@ -36,6 +36,9 @@ final class Look {
     private final Map<Address, Program> programs = new ConcurrentHashMap<>();
     private final Map<Address, Whole> wholes = new ConcurrentHashMap<>();
 
+    private final Map<Address, String> walDirectories = new ConcurrentHashMap<>();
+    private final Map<Address, String> containers = new ConcurrentHashMap<>();
+
     Look(Clock clock, Redaction redaction, Map<Address, Integer> clientPorts) {
         this.clientPorts = clientPorts;
         this.clock = clock;
@@ -52,13 +55,24 @@ final class Look {
     /// How long a look may leave out what the last whole one saw.
     private static final Duration YOUNG = Duration.ofSeconds(1);
 
+    /// Where the last look at the data found a log that lies apart; else empty.
+    String walDirectory(Address host) {
+        return walDirectories.getOrDefault(host, "");
+    }
+
+    /// The container that podman runs in the background there, as a look saw it; else empty.
+    String loggingContainer(Address host) {
+        return containers.getOrDefault(host, "");
+    }
+
     /// What a visit may run after its act: a brief look, where a whole one has been that found the unit in
     /// charge.
     Optional<Command> after(HostFocus focus) {
         return Optional.ofNullable(wholes.get(focus.address()))
                 .filter(whole -> whole.facts().owner() instanceof Unit && Words.isPath(focus.dataDirectory()))
                 .filter(whole -> Words.isUnit(focus.unit()) && Words.arePaths(whole.roots()))
-                .map(whole -> Command.of(Script.LOOK, focus.unit(), focus.dataDirectory(), "", "", whole.roots()));
+                .map(whole -> Command.of(Script.LOOK, focus.unit(), focus.dataDirectory(), "", "", whole.roots())
+                        .withLogIn(focus.walDirectory()));
     }
 
     /// What came of it; nothing where it did not come to its end, or makes no sense.
@@ -103,8 +117,7 @@ final class Look {
                     "the plan names a unit or a directory that no command may name",
                     "Unit names end in .service; directories are absolute paths of plain characters.");
         }
-        return briefly(host, link, focus, deadline)
-                .orElseGet(() -> wholly(host, link, unit, directory, deadline, start));
+        return briefly(host, link, focus, deadline).orElseGet(() -> wholly(host, link, unit, focus, deadline, start));
     }
 
     /// In a run, where a whole look has just been: what it saw is looked at again, and nothing is searched for. A look
@@ -124,14 +137,20 @@ final class Look {
     }
 
     private HostView wholly(
-            Address host, Link link, String unit, Optional<String> directory, Deadline deadline, long start) {
+            Address host, Link link, String unit, Optional<HostFocus> focus, Deadline deadline, long start) {
         var view = unit.isEmpty()
                 ? ofThisCluster(host, link, deadline, start)
-                : once(host, link, unit, directory, deadline, start);
+                : once(host, link, unit, focus, deadline, start);
         return switch (view) {
             case Seen(var answer, var reading)
             when misses(reading) ->
-                switch (once(host, link, reading.unitName().orElse(unit), reading.directory(), deadline, start)) {
+                switch (once(
+                        host,
+                        link,
+                        reading.unitName().orElse(unit),
+                        reading.directory().map(path -> new HostFocus(host, unit, path, reading.walDirectory())),
+                        deadline,
+                        start)) {
                     case Seen(var second, var whole) -> reached(host, second, whole, start);
                     case Unseen(var why) -> why;
                 };
@@ -174,7 +193,8 @@ final class Look {
     }
 
     private Attempt once(
-            Address host, Link link, String unit, Optional<String> directory, Deadline deadline, long start) {
+            Address host, Link link, String unit, Optional<HostFocus> focus, Deadline deadline, long start) {
+        var directory = focus.map(HostFocus::dataDirectory);
         var known = Optional.ofNullable(programs.get(host));
         var arguments = new ArrayList<>(List.of(
                 unit,
@@ -185,7 +205,8 @@ final class Look {
         if (port(host) != USUAL_PORT) {
             arguments.add(Integer.toString(port(host)));
         }
-        var command = Command.of(Script.LOOK, arguments.toArray(String[]::new));
+        var command = Command.of(Script.LOOK, arguments.toArray(String[]::new))
+                .withLogIn(focus.map(HostFocus::walDirectory).orElse(""));
         return switch (link.run(command, deadline)) {
             case Answer.NotSent(var obstacle, var why, var instead) ->
                 new Unseen(unreached(host, start, obstacle, why, instead));
@@ -250,6 +271,10 @@ final class Look {
     private HostView reached(Address host, Answer.Exited answer, HostReading reading, long start) {
         var middle = clock.now().minus(answer.took().dividedBy(2));
         var facts = redacted(reading.facts(middle));
+        if (facts.data().isPresent()) {
+            walDirectories.put(host, reading.walDirectory());
+        }
+        reading.loggingContainer().ifPresent(name -> containers.put(host, name));
         wholes.put(host, new Whole(clock.now(), reading.report().text("roots"), facts));
         return new Reached(host, evidence(host, start), facts);
     }

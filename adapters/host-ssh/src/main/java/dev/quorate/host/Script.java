@@ -7,23 +7,23 @@ import java.nio.charset.StandardCharsets;
 /// The scripts that we ever run on a host, each a file beside this class. Their text is constant; what
 /// differs from call to call comes as arguments or on stdin.
 enum Script {
-    LOOK("look"),
-    FENCE("fence"),
+    LOOK("look", "containers"),
+    FENCE("fence", "containers"),
     START("start", "unmask"),
     RELOAD("reload", "unmask"),
     WRITE_DROP_IN("write-drop-in"),
-    REMOVE_DROP_IN("remove-drop-in"),
+    REMOVE_DROP_IN("remove-drop-in", "containers"),
     RENAME_DATA("rename-data"),
     COPY_DATA("copy-data", "on-data"),
     COMMIT_LOG("commit-log", "on-data"),
     BACK_UP_DATA("back-up-data", "on-data"),
     WRITE_SETTINGS("write-settings"),
-    ENABLE("enable"),
+    ENABLE("enable", "containers"),
     RECEIVE_SNAPSHOT("receive-snapshot", "on-data"),
     RESTORE_DATA("restore-data", "on-data"),
     LOG_END("log-end"),
     READ_AHEAD("read-ahead"),
-    FOLLOW("follow"),
+    FOLLOW("follow", "containers"),
     /// Not run by itself: what stands before each act.
     READY("ready"),
     /// Not run by itself: what stands between an act and the look after it.

@@ -22,8 +22,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     private final Dialer dialer;
     private final Redaction redaction;
     private final Look look;
-    private final Acts acts;
-    private final Logs logs;
+
     private final Map<Address, Link> links = new ConcurrentHashMap<>();
 
     /// Work on data may take half an hour and keep the disk busy. A look that is too late for that takes its
@@ -41,8 +40,6 @@ public final class SshHosts implements HostPort, AutoCloseable {
         this.redaction = redaction;
         this.dialer = new Dialer(settings, clock);
         this.look = new Look(clock, redaction, settings.clientPorts());
-        this.acts = new Acts(redaction);
-        this.logs = new Logs(redaction);
     }
 
     @Override
@@ -52,22 +49,25 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public Outcome act(Action.OnHost action, Duration deadline) {
-        return acts.act(action, link(action), Deadline.in(deadline));
+        return new Acts(redaction, look.walDirectory(action.host())).act(action, link(action), Deadline.in(deadline));
     }
 
     @Override
     public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-        return logs.read(Logs.Use.STOPPED, host, link(host), dataDirectory, Deadline.in(deadline));
+        return new Logs(redaction, look.walDirectory(host))
+                .read(Logs.Use.STOPPED, host, link(host), dataDirectory, Deadline.in(deadline));
     }
 
     @Override
     public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return logs.read(Logs.Use.ANY, host, link(host), dataDirectory, Deadline.in(deadline));
+        return new Logs(redaction, look.walDirectory(host))
+                .read(Logs.Use.ANY, host, link(host), dataDirectory, Deadline.in(deadline));
     }
 
     @Override
     public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
-        var visited = acts.act(action, look.after(focus), link(action), Deadline.in(deadline));
+        var visited = new Acts(redaction, focus.walDirectory())
+                .act(action, look.after(focus), link(action), Deadline.in(deadline));
         return visited.outcome() instanceof Outcome.Done
                 ? new Acted(visited.outcome(), look.after(focus, visited.look(), visited.took()))
                 : Acted.blindly(visited.outcome());
@@ -75,7 +75,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     @Override
     public Following follow(Address host, String unit, Consumer<String> line) {
-        return JournalFollowing.start(link(host), unit, redaction, clock, line);
+        return JournalFollowing.start(link(host), unit, look.loggingContainer(host), redaction, clock, line);
     }
 
     @Override

@@ -77,9 +77,22 @@ final class UnitReading {
                 computes ? environmentFiles() : List.of(),
                 computes ? arguments() : List.of(),
                 value("MainPID").asLong(),
-                text("UnitFileState"),
+                enablement(),
                 computes ? config : Optional.empty(),
                 settingsOfOurs);
+    }
+
+    /// A quadlet's unit is `generated` whether a boot starts it or not.
+    private String enablement() {
+        if (!text("UnitFileState").equals("generated") && !text("SourcePath").endsWith(".container")) {
+            return text("UnitFileState");
+        }
+        return value("WantedBy").isEmpty() ? "disabled" : "enabled";
+    }
+
+    /// Since the boot.
+    long activeSinceSeconds() {
+        return value("ActiveEnterTimestampMonotonic").asLong() / 1_000_000;
     }
 
     private SortedMap<String, String> environment(List<String> settings) {

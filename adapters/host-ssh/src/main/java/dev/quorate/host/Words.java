@@ -33,9 +33,10 @@ final class Words {
                 && consistsOf(text, "._/@:+-");
     }
 
-    /// What restores a snapshot, alone or in one of the places where look.sh finds it.
+    /// What restores a snapshot, alone or in one of the places where look.sh finds it, or in an image.
     static boolean isEtcdTool(String text) {
-        return text.matches("(/usr/bin/|/usr/local/bin/|/opt/bin/)?etcd(ctl|utl)");
+        return text.matches(
+                "(/usr/bin/|/usr/local/bin/|/opt/bin/|(ctr|docker|podman):\\w[\\w./:@-]{0,400}#)?etcd(ctl|utl)");
     }
 
     static boolean isSuffix(String text) {

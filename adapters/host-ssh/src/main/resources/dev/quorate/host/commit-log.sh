@@ -3,7 +3,7 @@
 # space or half a record, which etcd would cut off too. Exit 3: no, and nothing was changed; 4: nobody knows.
 directory=$1 number=$2 offset=$3 found=$4 record=$5
 
-for log in "$directory"/member/wal/????????????????-????????????????.wal; do :; done
+for log in "${QUORATE_WAL:-$directory/member/wal}"/????????????????-????????????????.wal; do :; done
 case ${log##*/} in "$number"-*) ;; *) no "the log in $directory has another last file than the one that was read" ;; esac
 real=$(readlink -f -- "$log") || no "$log cannot be resolved"
 [ -z "$(find /proc/[0-9]*/fd -lname "$real" -perm -200 -print -quit 2>/dev/null)" ] || no "a process writes $log; stop it first"

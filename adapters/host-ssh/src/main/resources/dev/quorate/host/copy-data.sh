@@ -1,59 +1,64 @@
 # copy-data.sh DIRECTORY SUFFIX: copies DIRECTORY/member to DIRECTORY/member.SUFFIX and puts the checksums of all its files
 # into DIRECTORY/member.SUFFIX.sha256, which gets its name last: where it is, the copy is whole. Exit 3: no, and nothing
 # was changed; 4: the copy has its name and its checksums do not yet, saying it again gives it to them.
-directory=$1 suffix=$2
-from=$directory/member to=$directory/member.$suffix sums=$directory/member.$suffix.sha256
-part=$directory/.member.$suffix.part
+suffix=$2
 checksums() { as_owner sh -c 'cd -- "$0" && find . -type f -print0 | sort -z | xargs -0r sha256sum -- > "$1"' "$1" "$2"; }
 fits() { as_owner sh -c 'cd -- "$0" && sha256sum --check --status -- "$1"' "$1" "$2"; }
 # Byte by byte, which is as sure as a second round of checksums and takes a fifth of its time; diff is not on every host.
 same() { if command -v diff > /dev/null; then as_owner diff -rq --no-dereference -- "$from" "$part" > /dev/null; else fits "$part" "$part.sha256"; fi; }
 
-[ -d "$from" ] || no "$from does not exist"
-[ -n "$(find "$from" -type f -print -quit)" ] || no "$from holds no files"
-# Another of ours may still be at work here, even one for the same whose connection broke: what it makes is waited for.
-exec 9< "$directory"
-flock 9 || no "$directory could not be locked"
-if [ -e "$to" ] && [ -e "$sums" ]; then
-  fits "$to" "$sums" || no "$to does not fit its checksums; look at it and move both away"
-  echo "$to is there already"
-  exit 0
-fi
-[ ! -e "$sums" ] || no "$sums exists without a copy; look at it and move it away"
-if [ -e "$to" ]; then
-  [ -e "$part.sha256" ] && fits "$to" "$part.sha256" || no "$to exists without checksums; look at it and move it away"
-else
-  # A process that holds the directory: by its open files, and, where it sees another path, by its locks on the log.
-  real=$(readlink -f -- "$directory") || no "$directory cannot be resolved"
-  holder=$(find /proc/[0-9]*/fd /proc/[0-9]*/cwd -lname "$real/*" -print -quit 2>/dev/null)
-  holder=${holder#/proc/}
-  [ -z "$holder" ] || no "process ${holder%%/*} holds files in $directory; stop it first"
-  for log in "$from"/wal/*.wal; do
-    [ -f "$log" ] || continue
-    device=$(stat -L -c %d -- "$log")
-    key=$(printf '%02x:%02x:%s' $((device >> 8 & 0xfff)) $((device & 0xff | device >> 12 & 0xfff00)) "$(stat -L -c %i -- "$log")")
-    while IFS= read -r lock; do
-      case $lock in *" $key "*) no "a process holds a lock on $log; stop it first" ;; esac
-    done < /proc/locks
-  done
-  needed=$(du -sk -- "$from" | cut -f1)
-  free=$(df -Pk -- "$directory" | awk 'END { print $4 }')
-  [ "$free" -gt $((needed + 16384)) ] || no "a copy needs $((needed / 1024 + 16)) MiB in $directory, $((free / 1024)) are free"
+copy() { # FOLDER UNUSED-FOLDER
+  from=$1 directory=${1%/*} to=$1.$suffix sums=$1.$suffix.sha256 part=${1%/*}/.${1##*/}.$suffix.part
+  [ -d "$from" ] || no "$from does not exist"
+  [ -n "$(find "$from" -type f -print -quit)" ] || no "$from holds no files"
+  # Another of ours may still be at work here, even one for the same whose connection broke: what it makes is waited for.
+  exec 9< "$directory"
+  flock 9 || no "$directory could not be locked"
+  if [ -e "$to" ] && [ -e "$sums" ]; then
+    fits "$to" "$sums" || no "$to does not fit its checksums; look at it and move both away"
+    echo "$to is there already"
+    return
+  fi
+  [ ! -e "$sums" ] || no "$sums exists without a copy; look at it and move it away"
+  if [ -e "$to" ]; then
+    [ -e "$part.sha256" ] && fits "$to" "$part.sha256" || no "$to exists without checksums; look at it and move it away"
+  else
+    # A process that holds the directory: by its open files, and, where it sees another path, by its locks on the log.
+    real=$(readlink -f -- "$2") || no "$directory cannot be resolved"
+    holder=$(find /proc/[0-9]*/fd /proc/[0-9]*/cwd -lname "$real/*" -print -quit 2>/dev/null)
+    holder=${holder#/proc/}
+    [ -z "$holder" ] || no "process ${holder%%/*} holds files in $directory; stop it first"
+    for log in "$from"/wal/*.wal "$from"/*.wal; do
+      [ -f "$log" ] || continue
+      device=$(stat -L -c %d -- "$log")
+      key=$(printf '%02x:%02x:%s' $((device >> 8 & 0xfff)) $((device & 0xff | device >> 12 & 0xfff00)) "$(stat -L -c %i -- "$log")")
+      while IFS= read -r lock; do
+        case $lock in *" $key "*) no "a process holds a lock on $log; stop it first" ;; esac
+      done < /proc/locks
+    done
+    needed=$(du -sk -- "$from" | cut -f1)
+    free=$(df -Pk -- "$directory" | awk 'END { print $4 }')
+    [ "$free" -gt $((needed + 16384)) ] || no "a copy needs $((needed / 1024 + 16)) MiB in $directory, $((free / 1024)) are free"
 
-  trap 'as_owner rm -rf -- "$part" "$part.sha256"' EXIT
-  trap 'exit 3' HUP INT TERM
-  as_owner rm -rf -- "$part" "$part.sha256"
-  # A log segment is 64 MB from its first entry on, nearly all of it zeros: as holes they cost neither space nor the sync.
-  as_owner cp -a --sparse=always -- "$from" "$part" || no "$from could not be copied whole; nothing of it was kept"
-  checksums "$from" "$part.sha256" || no "the checksums of $from could not be written; nothing was kept"
-  same || no "the copy of $from differs from it; nothing of it was kept"
-  as_owner sync -f -- "$part.sha256" || no "the copy of $from could not be brought to the disk; nothing of it was kept"
-  trap '' HUP INT TERM
-  as_owner mv -T -- "$part" "$to" || no "$part could not be renamed to $to; nothing of it was kept"
-  trap - EXIT
-fi
-as_owner mv -T -- "$part.sha256" "$sums" || { echo "$to is whole, but its checksums have no name yet" >&2; exit 4; }
-sync -- "$directory"
-echo "$to: $(as_owner cat -- "$sums" | wc -l) files, $(du -sk -- "$to" | cut -f1) KiB, sha256 of its checksums $(
-  as_owner sha256sum -- "$sums" | cut -c1-16)"
+    trap 'as_owner rm -rf -- "$part" "$part.sha256"' EXIT
+    trap 'exit 3' HUP INT TERM
+    as_owner rm -rf -- "$part" "$part.sha256"
+    # A log segment is 64 MB from its first entry on, nearly all of it zeros: as holes they cost neither space nor the sync.
+    as_owner cp -a --sparse=always -- "$from" "$part" || no "$from could not be copied whole; nothing of it was kept"
+    checksums "$from" "$part.sha256" || no "the checksums of $from could not be written; nothing was kept"
+    same || no "the copy of $from differs from it; nothing of it was kept"
+    as_owner sync -f -- "$part.sha256" || no "the copy of $from could not be brought to the disk; nothing of it was kept"
+    trap '' HUP INT TERM
+    as_owner mv -T -- "$part" "$to" || no "$part could not be renamed to $to; nothing of it was kept"
+    trap - EXIT
+  fi
+  as_owner mv -T -- "$part.sha256" "$sums" || { echo "$to is whole, but its checksums have no name yet" >&2; exit 4; }
+  sync -- "$directory"
+  echo "$to: $(as_owner cat -- "$sums" | wc -l) files, $(du -sk -- "$to" | cut -f1) KiB, sha256 of its checksums $(
+    as_owner sha256sum -- "$sums" | cut -c1-16)"
+}
+
+# A log apart from its data comes first: the checksums of `member` say that both are whole.
+[ -z "${QUORATE_WAL:-}" ] || copy "$QUORATE_WAL" "$QUORATE_WAL"
+copy "$1/member" "$1"
 exit 0

@@ -7,6 +7,29 @@ unit=$1 way=$2
 is() { systemctl is-enabled -- "$unit" 2>/dev/null; }
 echo begun
 
+if [ "$unit" = kubelet.service ]; then
+  if [ "$way" = enable ]; then from=$parked to=$manifest; else from=$manifest to=$parked; fi
+  # A file that somebody left in the parking place keeps a numbered name.
+  [ ! -e "$from" ] || [ "$way" = enable -a -e "$to" ] || mv -T --backup=numbered -- "$from" "$to" || exit 3
+  sync -- "$to" "${manifest%/*}" || exit 4
+  echo "etcd's manifest is $to"
+  exit 0
+fi
+
+# systemctl cannot do this for a quadlet, whose links a generator makes at each boot. A link to /dev/null in /etc hides one.
+if [ -f "/run/systemd/generator/$unit" ]; then
+  set -- /run/systemd/generator/*.wants/"$unit"
+  [ -L "$1" ] || set -- "/run/systemd/generator/multi-user.target.wants/$unit"
+  for generated; do
+    link=/etc/systemd/system/${generated#/run/systemd/generator/}
+    rm -f -- "$link" && mkdir -p -- "${link%/*}" || exit 4
+    if [ "$way" = disable ]; then ln -s /dev/null "$link"; else [ -L "$generated" ] || ln -s "/run/systemd/generator/$unit" "$link"; fi || exit 4
+  done
+  systemctl daemon-reload || exit 4
+  echo "$unit is ${way}d"
+  exit 0
+fi
+
 before=$(is)
 systemctl "$way" --quiet -- "$unit"
 after=$(is)

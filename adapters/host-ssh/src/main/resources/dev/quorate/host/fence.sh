@@ -14,12 +14,25 @@ echo begun
 before=/etc/systemd/system.control/$unit
 [ ! -e "$before" ] || no "$before comes before every mask that ends with the next boot; move it away, reload systemd and ask again"
 [ ! -s "$place/$unit" ] || no "$place/$unit is a unit file of somebody else"
+# A masked unit has no ExecStop=, and a container outlives its client. So such a unit is stopped before the mask, too.
+unchanged=3
+case $(systemctl show --property=ExecStart --value -- "$unit") in
+  *docker\ *run\ * | *podman\ *run\ *) unchanged=4; systemctl stop --quiet -- "$unit" || exit 4 ;;
+esac
 made=
-[ -e "$place/$unit" ] || { mkdir -p -- "$place" && : >"$place/$unit" && made=yes; } || exit 3
+[ -e "$place/$unit" ] || { mkdir -p -- "$place" && : >"$place/$unit" && made=yes; } || exit "$unchanged"
 if [ "$made$(load_state)" != masked ] && ! systemctl daemon-reload; then
   # As with less than 16 MB free in /run: the mask is there, and systemd does not know it.
   [ -z "$made" ] || rm -f -- "$place/$unit" || exit 4
-  exit 3
+  exit "$unchanged"
 fi
 systemctl stop --quiet -- "$unit" || { echo "$unit is masked, but stopping it failed" >&2; exit 4; }
+# A pod outlives its kubelet.
+tenths=0
+while [ "$unit" = kubelet.service ] && pids=$(pod_processes) && [ -n "$pids" ]; do
+  # shellcheck disable=SC2086  # numbers
+  case $tenths in 0) kill -TERM $pids ;; 100) kill -KILL $pids ;; esac
+  tenths=$((tenths + 1))
+  sleep 0.1
+done
 echo "$unit is masked until the next boot and stopped"

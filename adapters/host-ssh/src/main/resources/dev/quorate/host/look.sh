@@ -29,7 +29,6 @@ if ! command -v busctl >/dev/null; then say lacks busctl end yes; exit 0; fi
 [ ! -d /var/lib/rancher/k3s/server/db/etcd ] || say manager k3s
 [ ! -d /var/lib/k0s/etcd ] || say manager k0s
 [ ! -d /etc/kubernetes/static-pod-resources/etcd-certs ] || say manager OpenShift
-[ ! -f /etc/kubernetes/manifests/etcd.yaml ] || say manager 'kubelet (a static pod)'
 
 # Who holds etcd's ports: pid, name and control groups of each process; and the unit of the first that is etcd.
 holder='' known=' ' rest=
@@ -61,8 +60,11 @@ others() {
     for file in "$root"/*.service; do [ ! -f "$file" ] || set -- "$@" "$file"; done
   done
   [ $# != 0 ] || return 0
-  grep -lE -e '^ExecStart=[-@:+!|]*([^ ]*/)?etcd2?( |$)' -e '^ExecStart=[^ ]*sh .*[ "/]etcd2? ' \
-    -e '^Environment=.*ETCD_(NAME|DATA_DIR)=' -- "$@" | while IFS= read -r file; do
+  {
+    grep -lE -e '^ExecStart=[-@:+!|]*([^ ]*/)?etcd2?( |$)' -e '^ExecStart=[^ ]*sh .*[ "/]etcd2? ' \
+      -e '^Environment=.*ETCD_(NAME|DATA_DIR)=' -- "$@"
+    grep -lZE '^ExecStart=[^ ]*(docker|podman) ' -- "$@" | xargs -0r grep -lE 'listen-peer-urls|ETCD_LISTEN_PEER|/etcd(:v?[0-9]|:latest|@)' --
+  } | while IFS= read -r file; do
       file=${file##*/}
       case $file in
         *[!A-Za-z0-9:_.@-]* | etcd2.service | etcd-member.service | etcd.service) ;;
@@ -92,10 +94,13 @@ choose() {
 case $holder in *[!A-Za-z0-9:_.@-]*) holder= ;; esac
 if [ -z "$unit" ] && { [ -z "$holder" ] || [ "$port" != 2379 ]; }; then
   candidates="etcd2.service etcd-member.service etcd.service $(others)"
+  [ ! -f "$manifest" ] || candidates="kubelet.service $candidates"
   say candidates "$candidates"
 fi
 unit=${holder:-$unit}
+[ -n "$unit" ] || [ ! -f "$manifest" ] || unit=kubelet.service
 [ -n "$unit" ] || unit=$(choose)
+[ -n "$unit" ] || [ ! -f "$parked" ] || unit=kubelet.service
 say unit "$unit"
 
 # systemd's own path of a unit: each byte that is no letter or digit is _xx.
@@ -200,6 +205,10 @@ script() {
 
 # What it said last, if it is not up.
 last_lines() {
+  if [ "$unit" = kubelet.service ]; then
+    [ -n "$(pod_processes)" ] || say last-lines "$(tail -n 30 -- "$(pod_log)" 2>/dev/null | cut -d ' ' -f 4-)"
+    return 0
+  fi
   case $properties in *'"ActiveState":{"type":"s","data":"active"}'*) return 0 ;; esac
   say last-lines "$(timeout -k 1 1 journalctl --quiet --no-pager --output=cat --lines=30 --unit="$unit")"
 }
@@ -208,6 +217,8 @@ last_lines() {
 # files is not known yet. They may differ.
 version() {
   case ${1##*/} in etcd | etcd2) ;; *) script "$1"; return 0 ;; esac
+  # kubespray gives that name to a script that starts a container.
+  if [ "$(head -c 2 -- "$1")" = '#!' ] && grep -qE '(docker|podman) run' -- "$1"; then script "$1"; return 0; fi
   # shellcheck disable=SC2086  # names without blanks
   is=$boot$(stat -L --printf=.%Y.%s.%i -- "$1" $tools) || return 0
   say program "$1" stamp "$is"
@@ -239,6 +250,10 @@ if [ -n "$unit" ]; then
     *config-file* | *ETCD_CONFIG_FILE*) found=$(hints "$properties") ;;
     /*'"EnvironmentFiles":{"type":"a(sb)","data":[]}'*) found= ;;
     *) found=$(hints "$properties") ;;
+  esac
+  case $unit$properties in
+    kubelet.service*) describe_pod "$properties" ;;
+    *docker\"* | *podman\"*) describe_container "$properties" ;;
   esac
   while [ -n "$found" ]; do
     hint=${found%%"$newline"*}
@@ -316,21 +331,29 @@ mount_unit() {
   done
 }
 
+# A log apart from its data (--wal-dir) is renamed together with `member`, and counts as a part of it.
+log_apart() {
+  say log-apart "$1"
+  [ -n "$brief" ] || absent "$1" /etc/fstab /proc/self/mountinfo
+  for file in "$1" "$1".quorate-*; do [ ! -d "$file" ] || say entry "member${file#"$1"}"; done
+}
+
 # A data directory.
 describe() {
   say directory "$1"
   [ -n "$brief" ] || { free "$1"; absent "$1" /etc/fstab /proc/self/mountinfo; }
+  [ -z "${QUORATE_WAL:-}" ] || log_apart "$QUORATE_WAL"
+  for file in "${QUORATE_WAL:-$1/member/wal}"/*.wal; do
+    [ ! -f "$file" ] || say wal "$(head -c 256 -- "$file" | base64)"
+    break
+  done
   [ -d "$1" ] || return 0
   # The directory itself, the member's, then its files: when they were born and last written, and the blocks of a copy.
-  say mode "$(stat -L -c '%a %U %W %Y %b' -- "$1" "$1"/member "$1"/member/*/* 2>/dev/null)"
+  say mode "$(stat -L -c '%a %U %W %Y %b' -- "$1" "$1"/member "$1"/member/*/* ${QUORATE_WAL:+"$QUORATE_WAL"/*} 2>/dev/null)"
   count=0
   for file in "$1"/* "$1"/.[!.]*; do
     if [ -e "$file" ] || [ -L "$file" ]; then say entry "${file##*/}"; count=$((count + 1)); fi
     [ $count -lt 500 ] || break
-  done
-  for file in "$1"/member/wal/*.wal; do
-    [ ! -f "$file" ] || say wal "$(head -c 256 -- "$file" | base64)"
-    break
   done
 }
 

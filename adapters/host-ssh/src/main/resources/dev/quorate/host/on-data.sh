@@ -26,6 +26,10 @@ is_roots() {
 }
 has_process() { [ -n "$(find /proc -maxdepth 1 -user "$1" -print -quit)" ]; }
 keeper=$(keeper_of "$1")
+case ${QUORATE_WAL:+$(keeper_of "$QUORATE_WAL")} in
+  '' | "$keeper") ;;
+  *) no "$QUORATE_WAL and $1 are in the hands of different users" ;;
+esac
 case $keeper in
   /*) no "others than root can write in ${keeper#/}, on the way to $1; take that from them (chmod go-w)" ;;
   '' | "$(id -un)") as_owner() { "$@"; } ;;

@@ -5,6 +5,10 @@ set -u
 path=$1
 echo begun
 
+# The drop-in of a static pod has mounted a manifest of ours.
+case $path in */kubelet.service.d/*)
+  while grep -q "/zz-quorate-[^ ]* $manifest " /proc/self/mountinfo; do umount -- "$manifest" || exit 3; done ;;
+esac
 rm -f -- "$path" || exit 3
 sync -- "${path%/*}" 2>/dev/null
 rmdir -- "${path%/*}" 2>/dev/null

@@ -8,20 +8,22 @@ directory=$1 suffix=$2 way=$3
 no() { echo "$1" >&2; exit 3; }
 there() { [ -e "$1" ] || [ -L "$1" ]; }
 ends() { # NAME: sets from and to
-  from=$directory/$1 to=$directory/$1.$suffix
-  [ "$way" = aside ] || { to=$from; from=$directory/$1.$suffix; }
+  from=$directory/$1
+  [ "$1" != log ] || from=$QUORATE_WAL
+  to=$from.$suffix
+  [ "$way" = aside ] || { to=$from; from=$to.$suffix; }
 }
 echo begun
 
-[ -d "$directory" ] || { [ "$way" = back ] && no "$directory does not exist"; echo "$directory does not exist"; exit 0; }
+[ -d "$directory" ] || [ -d "${QUORATE_WAL:-}" ] || { [ "$way" = back ] && no "$directory does not exist"; echo "$directory does not exist"; exit 0; }
 
 # All reasons against it come first: from here on nothing may be left half done for a reason that could be seen before.
 renames=
-for name in member proxy; do
+for name in ${QUORATE_WAL:+log} member proxy; do
   ends $name
   there "$from" || continue
   there "$to" && no "both $from and $to exist; look at them and move one of them away"
-  [ "$(stat -c %d -- "$directory")" = "$(stat -c %d -- "$from")" ] || no "$from is on another file system than $directory"
+  [ "$(stat -L -c %d -- "${from%/*}/")" = "$(stat -c %d -- "$from")" ] || no "$from is on another file system than ${from%/*}"
   renames="$renames $name"
 done
 [ -n "$renames" ] || {
@@ -36,7 +38,7 @@ real=$(readlink -f -- "$directory") || no "$directory cannot be resolved"
 holder=$(find /proc/[0-9]*/fd /proc/[0-9]*/cwd -lname "$real/*" -print -quit 2>/dev/null)
 holder=${holder#/proc/}
 [ -z "$holder" ] || no "process ${holder%%/*} holds files in $directory; stop it first"
-for log in "$directory"/member*/wal/*.wal; do
+for log in "$directory"/member*/wal/*.wal ${QUORATE_WAL:+"$QUORATE_WAL"/*.wal}; do
   [ -f "$log" ] || continue
   device=$(stat -c %d -- "$log")
   key=$(printf '%02x:%02x:%s' $((device >> 8 & 0xfff)) $((device & 0xff | device >> 12 & 0xfff00)) "$(stat -c %i -- "$log")")
@@ -51,5 +53,5 @@ for name in $renames; do
   if there "$from" || ! there "$to"; then echo "$from could not be renamed to $to" >&2; exit 4; fi
   echo "$from is now $to"
 done
-sync -- "$directory"
+sync -- "$directory" ${QUORATE_WAL:+"${QUORATE_WAL%/*}/"}
 exit 0

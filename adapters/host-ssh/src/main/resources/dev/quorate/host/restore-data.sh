@@ -9,9 +9,20 @@ ids=$1
 member=$directory/member part=$directory/.restored-$token
 half() { echo "$1" >&2; exit 4; }
 is_ours() {
-  for log in "$1"/wal/*.wal; do
+  for log in "$1"/*.wal; do
     case $(head -c 256 -- "$log" | od -An -v -tx1 | tr -d ' \n') in *"$ids"*) return 0 ;; *) return 1 ;; esac
   done
+}
+# PROGRAM is on the host, or is ENGINE:IMAGE#TOOL. Such a container sees the data directory and no network.
+run() {
+  image=${program#*:} user=$(as_owner id -u):$(as_owner id -g)
+  case $program in
+    ctr:*) ctr -n k8s.io run --rm --cgroup '' --user "$user" --mount "type=bind,src=$directory,dst=$directory,options=rbind:rw" \
+      "${image%#*}" "$token-$$" "${image#*#}" "$@" </dev/null ;;
+    docker:* | podman:*) "${program%%:*}" run --rm --pull=never --network=none --user="$user" --security-opt=label=disable \
+      --volume="$directory:$directory" --entrypoint="${image#*#}" "${image%#*}" "$@" ;;
+    *) as_owner env -i PATH="$PATH" ETCDCTL_API=3 "$program" "$@" ;;
+  esac
 }
 give() { as_owner chown -- "$owner:" "$directory" || half "$member is restored, but $directory could not be given to $owner"; }
 
@@ -21,13 +32,13 @@ id -- "$owner" >/dev/null 2>&1 || no "there is no user $owner"
 exec 9< "$directory"
 flock 9 || no "$directory could not be locked"
 if [ -e "$member" ] || [ -L "$member" ]; then
-  is_ours "$member" || no "$member exists; set it aside first"
+  is_ours "${QUORATE_WAL:-$member/wal}" || no "$member exists; set it aside first"
   give
   echo "$member is that member already"
   exit 0
 fi
 [ -f "$snapshot" ] || no "$snapshot does not exist"
-command -v "$program" >/dev/null || no "there is no $program on this host"
+command -v "${program%%:*}" >/dev/null || no "there is no $program on this host"
 
 trap 'as_owner rm -rf -- "$part"' EXIT
 trap 'exit 3' HUP INT TERM
@@ -35,13 +46,17 @@ as_owner rm -rf -- "$part"
 set -- snapshot restore "$snapshot" --name "$name" --initial-cluster "$list" --initial-cluster-token "$token" \
   --initial-advertise-peer-urls "$url" --data-dir "$part"
 [ "$bump" = 0 ] || set -- "$@" --bump-revision "$bump" --mark-compacted
-said=$(as_owner env -i PATH="$PATH" ETCDCTL_API=3 "$program" "$@" 2>&1 9<&-) || no "$program could not restore: $(printf '%s\n' "$said" | grep . | tail -n 1)"
-is_ours "$part/member" || no "$program made another member than was planned; nothing of it was kept"
+said=$(run "$@" 2>&1 9<&-) || no "$program could not restore: $(printf '%s\n' "$said" | grep . | tail -n 1)"
+is_ours "$part/member/wal" || no "$program made another member than was planned; nothing of it was kept"
 # What is around it stays root's where root works: nobody comes near it before it has its name.
 as_owner chmod 0700 -- "$part/member" && as_owner chown -R -- "$owner:" "$part/member" ||
   no "$part could not be given to $owner; nothing of it was kept"
 as_owner sync -f -- "$part" || no "the data could not be brought to the disk; nothing of it was kept"
 trap '' HUP INT TERM
+if [ -n "${QUORATE_WAL:-}" ]; then
+  [ ! -e "$QUORATE_WAL" ] || no "$QUORATE_WAL exists; set it aside first"
+  as_owner mv -T -- "$part/member/wal" "$QUORATE_WAL" && sync -f -- "$QUORATE_WAL" || half "the log could not be moved to $QUORATE_WAL"
+fi
 as_owner mv -nT -- "$part/member" "$member"
 [ ! -e "$part/member" ] || no "$part/member could not be renamed to $member; nothing of it was kept"
 sync -- "$directory"

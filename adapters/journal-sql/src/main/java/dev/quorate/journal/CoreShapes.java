@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import dev.quorate.core.approval.Origin;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -34,6 +35,7 @@ final class CoreShapes extends NopAnnotationIntrospector {
     static final String NO_PLACES = "no places";
     static final String NO_RUN = "no run";
     static final String NO_ORIGIN = "no origin";
+    static final String NO_DIRECTORY = "no directory";
     static final String NO_ACCOUNT = "no account";
 
     private static final Set<Class<?>> ORDERS = Set.of(
@@ -84,6 +86,9 @@ final class CoreShapes extends NopAnnotationIntrospector {
         if (part.getRawType() == Origin.class) {
             return JacksonInject.Value.construct(NO_ORIGIN, true, false);
         }
+        if (isWalDirectory(part)) {
+            return JacksonInject.Value.construct(NO_DIRECTORY, true, false);
+        }
         if (isAccountOfOrder(part)) {
             return JacksonInject.Value.construct(NO_ACCOUNT, true, false);
         }
@@ -92,9 +97,15 @@ final class CoreShapes extends NopAnnotationIntrospector {
 
     @Override
     public JsonInclude.Value findPropertyInclusion(Annotated part) {
-        return isPlaces(part)
+        return isPlaces(part) || part.getName().equals("walDirectory")
                 ? JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS)
                 : JsonInclude.Value.empty();
+    }
+
+    private static boolean isWalDirectory(AnnotatedMember part) {
+        return part.getDeclaringClass() == HostFocus.class
+                && part instanceof AnnotatedParameter parameter
+                && parameter.getIndex() == 3;
     }
 
     private static boolean isRunOfFault(AnnotatedMember part) {

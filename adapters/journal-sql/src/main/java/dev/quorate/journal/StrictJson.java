@@ -70,6 +70,7 @@ final class StrictJson<T> {
                 .injectableValues(new InjectableValues.Std()
                         .addValue(CoreShapes.NO_PLACES, List.of())
                         .addValue(CoreShapes.NO_RUN, "")
+                        .addValue(CoreShapes.NO_DIRECTORY, "")
                         .addValue(CoreShapes.NO_ACCOUNT, "")
                         .addValue(CoreShapes.NO_ORIGIN, Origin.UNKNOWN))
                 .addModule(new Jdk8Module())

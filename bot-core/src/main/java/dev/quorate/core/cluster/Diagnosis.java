@@ -77,7 +77,7 @@ public record Diagnosis(String why, String cure) {
             return "On " + host.address() + ": " + cure + " Then `systemctl restart " + unit.name() + "`.";
         }
         return "On " + host.address() + ": "
-                + (unit.stopped() ? "" : "first `systemctl stop " + unit.name() + "`, then ")
+                + (unit.stopped() ? "" : "first `" + unit.stopCommand() + "`, then ")
                 + cure + " Then ask " + ask + " before you start it: I compare its data with that of the others.";
     }
 

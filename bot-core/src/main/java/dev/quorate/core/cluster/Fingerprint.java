@@ -149,6 +149,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
                         text.append('\n').append(key).append('=').append(value));
         unit.environmentFiles().forEach(file -> text.append('\n').append(file));
         unit.arguments().forEach(argument -> text.append('\n').append(argument));
+        unit.container().ifPresent(container -> text.append('\n').append(container));
         unit.configFile()
                 .ifPresent(file ->
                         text.append('\n').append(file.path()).append('\n').append(file.text()));

@@ -181,7 +181,50 @@ public sealed interface HostView {
             long mainPid,
             String enablement,
             Optional<ConfigFile> configFile,
-            List<DropIn> settingsFiles) {
+            List<DropIn> settingsFiles,
+            Optional<Container> container) {
+        /// Of an etcd that runs on the host itself.
+        public UnitFacts(
+                String name,
+                String fragmentPath,
+                String user,
+                String loadState,
+                String activeState,
+                String subState,
+                String restart,
+                int restarts,
+                boolean needsReload,
+                List<DropIn> dropIns,
+                List<String> loadedDropIns,
+                SortedMap<String, String> environment,
+                List<String> environmentFiles,
+                List<String> arguments,
+                long mainPid,
+                String enablement,
+                Optional<ConfigFile> configFile,
+                List<DropIn> settingsFiles) {
+            this(
+                    name,
+                    fragmentPath,
+                    user,
+                    loadState,
+                    activeState,
+                    subState,
+                    restart,
+                    restarts,
+                    needsReload,
+                    dropIns,
+                    loadedDropIns,
+                    environment,
+                    environmentFiles,
+                    arguments,
+                    mainPid,
+                    enablement,
+                    configFile,
+                    settingsFiles,
+                    Optional.empty());
+        }
+
         public UnitFacts {
             settingsFiles = List.copyOf(settingsFiles);
             dropIns = List.copyOf(dropIns);
@@ -271,8 +314,30 @@ public sealed interface HostView {
                     .replace('_', '-');
             return configFile.isPresent()
                     ? Optional.ofNullable(configFile.get().settings().get(name))
-                    : StartArguments.ofFlag(expanded(arguments), "--" + name)
-                            .or(() -> Optional.ofNullable(environment.get(variable)));
+                    : StartArguments.of(this, name, variable);
+        }
+
+        /// A setting that is a path, as the host sees it.
+        public Optional<String> onHost(String variable) {
+            return setting(variable)
+                    .flatMap(path ->
+                            container.isPresent() ? container.get().onHost(path) : Optional.of(Container.tidy(path)));
+        }
+
+        /// Where the log lies, if that is apart from `member`.
+        public Optional<String> walDirectory() {
+            return onHost("ETCD_WAL_DIR")
+                    .filter(path -> !path.isEmpty()
+                            && !path.equals(onHost("ETCD_DATA_DIR").orElse("") + "/member/wal"));
+        }
+
+        public boolean isPod() {
+            return Container.isKubelet(name);
+        }
+
+        /// What a person types to end etcd and its restarts.
+        public String stopCommand() {
+            return "systemctl stop " + name + (isPod() ? "; " + Container.END_POD : "");
         }
 
         /// The program that it starts, or the file that a shell is to run: `sh /opt/run-etcd`.

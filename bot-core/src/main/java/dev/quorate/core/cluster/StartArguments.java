@@ -65,4 +65,13 @@ final class StartArguments {
     private static String dashed(String argument) {
         return argument.startsWith("-") && !argument.startsWith("--") ? "-" + argument : argument;
     }
+
+    /// A setting from the command line, else from the environment: those of the container where there is one.
+    static Optional<String> of(HostView.UnitFacts unit, String flag, String variable) {
+        var environment = unit.container().map(Container::environment).orElse(unit.environment());
+        return ofFlag(
+                        expanded(unit.container().map(Container::command).orElse(unit.arguments()), environment),
+                        "--" + flag)
+                .or(() -> Optional.ofNullable(environment.get(variable)));
+    }
 }

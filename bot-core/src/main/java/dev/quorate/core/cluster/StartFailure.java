@@ -158,7 +158,7 @@ final class StartFailure {
     }
 
     private String settings() {
-        return "`systemctl cat " + unit.name() + "`";
+        return unit.isPod() ? Container.MANIFEST : "`systemctl cat " + unit.name() + "`";
     }
 
     private Diagnosis because(String why, String cure) {

@@ -3,6 +3,10 @@ package dev.quorate.core.engine;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
@@ -72,7 +76,13 @@ final class Asks {
                 .orElseThrow();
         var seen = new StoredData(queue.cluster()).in(new Observer(queue.cluster(), parts.clock()).look(List.of()));
         var known = queue.cluster().inventory().id().map(Set::of).orElseGet(() -> ledger.lastIds(queue.name()));
-        var another = AnotherCluster.refusal(known, seen);
+        var another = AnotherCluster.refusal(known, seen)
+                .or(() -> queue.cluster()
+                        .inventory()
+                        .manager()
+                        .or(() -> manager(seen))
+                        .filter(_ -> runbook.touchesMembers())
+                        .map(manager -> managed(manager, seen)));
         if (another.isPresent()) {
             return another.get();
         }
@@ -83,6 +93,25 @@ final class Asks {
         return planned instanceof Plan plan && !wanted.preview()
                 ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
                 : planned;
+    }
+
+    /// One host tells it for all, also for those that are down.
+    private static Optional<Distribution> manager(ClusterState seen) {
+        return seen.hosts().stream()
+                .flatMap(host -> host.seen().stream())
+                .flatMap(facts -> facts.owner() instanceof HostView.Foreign(var name)
+                        ? Distribution.named(name).stream()
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    private static Refusal managed(Distribution manager, ClusterState seen) {
+        return new Refusal(
+                "I planned nothing for " + seen.name() + ".",
+                "Its etcd is run by " + manager.word() + ", which would undo or fight what I do.",
+                seen.health() instanceof ClusterHealth.Clear
+                        ? manager.changingMembers()
+                        : "If most members are gone for good: " + manager.recovering());
     }
 
     private void preview(Incoming incoming, Plan plan) {

@@ -106,10 +106,14 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// What a step before it on the way back was to put there may be missing.
     private static boolean isEmpty(ClusterState seen, Address host) {
-        return seen.facts(host)
-                .flatMap(HostView.Facts::data)
-                .filter(data -> !data.tellsWhoItIs())
-                .isPresent();
+        // Without its manifest, kubelet starts no etcd.
+        return seen.unit(host)
+                        .filter(unit -> unit.isPod() && !unit.startsAtBoot())
+                        .isEmpty()
+                && seen.facts(host)
+                        .flatMap(HostView.Facts::data)
+                        .filter(data -> !data.tellsWhoItIs())
+                        .isPresent();
     }
 
     /// Where the plan's own new member is or will be: the one that the latest step up to here adds, or else the

@@ -59,7 +59,7 @@ public final class CardText {
             var step = plan.step(number);
             lines.add(" " + number + " " + step.title());
             lines.add("     before: " + step.before().words());
-            Commands.of(step, card.via(), plan.generation())
+            Commands.of(plan, step, card.via())
                     .forEach(command -> lines.add("     $ " + command.replace("\n", "\n       ")));
             lines.add(
                     "     after (within " + step.waitSeconds() + (step.getsData() ? " s of the last news): " : " s): ")

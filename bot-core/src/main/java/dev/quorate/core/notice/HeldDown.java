@@ -117,14 +117,12 @@ final class HeldDown {
 
     /// As the plan would have.
     private String setAside(HostFocus host) {
-        var data = host.dataDirectory() + "/member";
-        return "mv -nT " + data + " " + data + "."
-                + onHost(host.address())
-                        .flatMap(step -> step.action() instanceof Action.SetAside(_, _, var suffix)
-                                ? Stream.of(suffix)
-                                : Stream.empty())
-                        .findFirst()
-                        .orElse("old");
+        return host.moveAside(onHost(host.address())
+                .flatMap(step -> step.action() instanceof Action.SetAside(_, _, var suffix)
+                        ? Stream.of(suffix)
+                        : Stream.empty())
+                .findFirst()
+                .orElse("old"));
     }
 
     /// Under which it was to join: its own seat is the last in the list that it gets.
@@ -132,9 +130,12 @@ final class HeldDown {
         return onHost(host)
                 .flatMap(step ->
                         step.after() instanceof HostCheck.Computed computed ? Stream.of(computed) : Stream.empty())
-                .flatMap(computed -> Stream.of(
-                        computed.environment().getOrDefault("ETCD_INITIAL_CLUSTER", ""),
-                        computed.fileSettings().getOrDefault("initial-cluster", "")))
+                .flatMap(computed -> Stream.concat(
+                        Stream.of(
+                                computed.environment().getOrDefault("ETCD_INITIAL_CLUSTER", ""),
+                                computed.fileSettings().getOrDefault("initial-cluster", "")),
+                        computed.arguments().stream()
+                                .filter(word -> word.matches("--(initial-cluster|env=ETCD_INITIAL_CLUSTER)=.*"))))
                 .filter(list -> onHost(host)
                         .anyMatch(step -> step.action() instanceof Action.Start(_, _, var url)
                                 && list.endsWith("=" + url)))

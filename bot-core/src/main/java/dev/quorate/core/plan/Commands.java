@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
@@ -19,6 +20,20 @@ public final class Commands {
         var etcdctl = new Etcdctl(via, generation);
         var commands = new ArrayList<>(step.changes() ? of(step.action(), etcdctl) : List.<String>of());
         commands.addAll(proof(step.after(), etcdctl));
+        return commands;
+    }
+
+    /// The same, with what is done to a log that lies apart from its data.
+    public static List<String> of(Plan plan, Step step, Url via) {
+        var commands = new ArrayList<String>();
+        for (var command : of(step, via, plan.generation())) {
+            plan.focusOf(step)
+                    .filter(focus ->
+                            !focus.walDirectory().isEmpty() && command.matches("ssh \\S+ sudo (mv|cp) .*/member .*"))
+                    .ifPresent(focus -> commands.add(command.replace("/restored/member ", "/restored/member/wal ")
+                            .replace(focus.dataDirectory() + "/member", focus.walDirectory())));
+            commands.add(command);
+        }
         return commands;
     }
 
@@ -93,6 +108,15 @@ public final class Commands {
     private static List<String> onHost(Action.OnHost action) {
         var at = action.host();
         return switch (action) {
+            case Action.Disable(_, var unit)
+            when Container.isKubelet(unit) ->
+                List.of(sudo(at, "mv -T --backup=numbered " + Container.MANIFEST + " " + Container.PARKED));
+            case Action.Enable(_, var unit)
+            when Container.isKubelet(unit) ->
+                List.of(sudo(at, "mv -nT " + Container.PARKED + " " + Container.MANIFEST));
+            case Action.RemoveDropIn(_, var unit, var path)
+            when Container.isKubelet(unit) ->
+                List.of(sudo(at, "umount " + Container.MANIFEST), sudo(at, "rm -f " + path));
             case Action.Fence(_, var unit) -> stop(at, unit);
             case Action.StopMember(_, var unit, _) -> stop(at, unit);
             case Action.UnmaskAndStart(_, var unit) ->
@@ -151,7 +175,7 @@ public final class Commands {
         return List.of(
                 sudo(
                         at,
-                        "env ETCDCTL_API=3 " + made.program() + " snapshot restore " + made.dataDirectory() + "/"
+                        restorer(made) + " snapshot restore " + made.dataDirectory() + "/"
                                 + made.snapshotName() + " --name " + made.memberName() + " --initial-cluster "
                                 + made.initialCluster() + " --initial-cluster-token " + made.token()
                                 + " --initial-advertise-peer-urls " + made.peerUrl() + " --data-dir " + fresh
@@ -161,11 +185,28 @@ public final class Commands {
     }
 
     private static List<String> stop(Address at, String unit) {
-        return List.of(
-                sudo(at, Mask.set(unit)), sudo(at, "systemctl daemon-reload"), sudo(at, "systemctl stop " + unit));
+        var commands = new ArrayList<>(List.of(Mask.set(unit), "systemctl daemon-reload", "systemctl stop " + unit));
+        if (Container.isKubelet(unit)) {
+            commands.add(Container.END_POD);
+        }
+        return commands.stream().map(command -> sudo(at, command)).toList();
     }
 
     private static String sudo(Address at, String command) {
         return "ssh " + at + " sudo " + command;
+    }
+
+    /// A program of the host, or `ENGINE:IMAGE#TOOL`.
+    private static String restorer(Action.RestoreData made) {
+        var parts = made.program().replaceFirst(":", "#").split("#", -1);
+        var data = made.dataDirectory();
+        if (parts.length < 3) {
+            return "env ETCDCTL_API=3 " + made.program();
+        }
+        return parts[0].equals("ctr")
+                ? "ctr -n k8s.io run --rm --mount type=bind,src=" + data + ",dst=" + data + ",options=rbind:rw "
+                        + parts[1] + " restore " + parts[2]
+                : parts[0] + " run --rm --network=none -v " + data + ":" + data + " --entrypoint=" + parts[2] + " "
+                        + parts[1];
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
@@ -174,7 +175,10 @@ public sealed interface HostCheck extends Check {
         }
 
         private static SortedMap<String, String> settingsOf(HostView.UnitFacts unit) {
-            return unit.configFile().map(HostView.ConfigFile::settings).orElseGet(TreeMap::new);
+            return unit.configFile()
+                    .map(HostView.ConfigFile::settings)
+                    .or(() -> unit.container().map(Container::environment))
+                    .orElseGet(TreeMap::new);
         }
 
         /// Names what differs and never prints a value: settings may hold secrets.

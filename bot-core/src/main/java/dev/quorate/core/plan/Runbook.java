@@ -19,5 +19,10 @@ public interface Runbook {
         return Set.of();
     }
 
+    /// Whether a distribution that manages the members would mind.
+    default boolean touchesMembers() {
+        return true;
+    }
+
     Planned plan(Ask ask, ClusterState seen);
 }

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 final class ShownSettings {
     /// What a plan sets: variables in a file that is all ours, and the keys that begin a member.
     private static final Pattern OURS =
-            Pattern.compile("ETCD_[A-Z_]+=.*|(name|initial-cluster|initial-cluster-state|force-new-cluster):.*");
+            Pattern.compile("ETCD_[A-Z_]+=.*|(name|initial-cluster|initial-cluster-state|force-new-cluster):.*"
+                    + "| *\"--(name|initial-cluster(-state)?|force-new-cluster|snapshot-count)=.*");
 
     /// Lines that begin with a blank belong to the key above.
     private static final Pattern KEY = Pattern.compile("([^\\s#:][^:]*):.*");

@@ -3,6 +3,7 @@ package dev.quorate.core.port;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Url;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,22 @@ import java.util.TreeSet;
 /// One cluster as the configuration names it. Only these endpoints and hosts are ever dialed: addresses that
 /// a member list advertises are data. `id` is the cluster id that the configuration pins, if it does.
 public record Inventory(
-        ClusterName name, List<Url> endpoints, List<Address> moreHosts, List<String> rooms, Optional<ClusterId> id) {
+        ClusterName name,
+        List<Url> endpoints,
+        List<Address> moreHosts,
+        List<String> rooms,
+        Optional<ClusterId> id,
+        Optional<Distribution> manager) {
+    /// Of a cluster that nobody else manages.
+    public Inventory(
+            ClusterName name,
+            List<Url> endpoints,
+            List<Address> moreHosts,
+            List<String> rooms,
+            Optional<ClusterId> id) {
+        this(name, endpoints, moreHosts, rooms, id, Optional.empty());
+    }
+
     public Inventory {
         endpoints = List.copyOf(endpoints);
         moreHosts = List.copyOf(moreHosts);

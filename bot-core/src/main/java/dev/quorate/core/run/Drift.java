@@ -1,6 +1,7 @@
 package dev.quorate.core.run;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
@@ -133,7 +134,10 @@ public final class Drift {
     private static boolean isGivenUp(Plan plan, int begun, Fingerprint baseline) {
         return !isLost(baseline)
                 && plan.steps().stream().anyMatch(step -> step.action() instanceof Action.StartAlone)
-                && plan.steps().subList(0, begun).stream().anyMatch(step -> step.action() instanceof Action.Fence)
+                && plan.steps().subList(0, begun).stream()
+                        .anyMatch(step -> step.action() instanceof Action.Fence
+                                || (step.action() instanceof Action.Disable(_, var unit)
+                                        && Container.isKubelet(unit)))
                 && plan.steps().subList(0, begun).stream().noneMatch(step -> step.action() instanceof Action.Starts);
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.deploy.config;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.config.ClusterSettings.Identity;
@@ -12,6 +13,11 @@ import dev.quorate.deploy.config.ClusterSettings.Tls;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.Spot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +27,8 @@ import java.util.Optional;
 /// Reads `clusters`. An endpoint belongs to one cluster: under two names the same etcd would have two run queues,
 /// and two runs could walk on it at once.
 final class ClustersSection {
-    private static final List<String> KEYS = List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id");
+    private static final List<String> KEYS =
+            List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id", "managed-by");
     private static final String ENDPOINTS = "[\"http://10.0.1.1:2379\"]";
     private static final String SSH = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
 
@@ -61,7 +68,10 @@ final class ClustersSection {
                 endpoints,
                 hosts.keySet().stream().sorted().toList(),
                 rooms.read(section.need("rooms", "[\"console:ops\"]")),
-                section.find("cluster-id").map(ClustersSection::id));
+                section.find("cluster-id").map(ClustersSection::id),
+                section.find("managed-by")
+                        .map(ClustersSection::manager)
+                        .orElseGet(() -> tls.filter(_ -> ssh.isEmpty()).flatMap(ClustersSection::signer)));
         return new ClusterSettings(inventory, tls, auth, ssh, hosts);
     }
 
@@ -81,6 +91,27 @@ final class ClustersSection {
             endpoints.add(url);
         }
         return endpoints;
+    }
+
+    private static Optional<Distribution> manager(Spot spot) {
+        var word = spot.text("talos");
+        return word.equalsIgnoreCase("nobody")
+                ? Optional.empty()
+                : Optional.of(Distribution.named(word)
+                        .orElseThrow(() ->
+                                spot.wrong("not a distribution; write k3s, rke2, k0s, talos, openshift or nobody")));
+    }
+
+    /// Without a login only the authority tells. One that cannot be read is named when it is used.
+    private static Optional<Distribution> signer(Tls tls) {
+        try (var file = Files.newInputStream(tls.ca())) {
+            return Distribution.signing(
+                    ((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(file))
+                            .getSubjectX500Principal()
+                            .getName());
+        } catch (IOException | CertificateException _) {
+            return Optional.empty();
+        }
     }
 
     private static ClusterId id(Spot spot) {

@@ -1,10 +1,13 @@
 package dev.quorate.deploy.provision;
 
+import dev.quorate.core.cluster.ContainerRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// What systemd computes from the files of a unit: the variables and the commands. An empty assignment takes
 /// back what was said before, as far as the unit that is not among the files.
@@ -17,7 +20,38 @@ record Computed(SortedMap<String, String> environment, List<List<String>> starts
         unit.read().forEach(part -> part.text().entries().forEach(computing::take));
         computing.environment.putAll(unit.variables());
         var computed = computing.done();
-        return unit.command().isEmpty() ? computed : new Computed(computed.environment, List.of(unit.command()), false);
+        return unit.command().isEmpty()
+                ? computed.inContainer(unit)
+                : new Computed(computed.environment, List.of(unit.command()), false);
+    }
+
+    Optional<ContainerRun> container() {
+        return starts.size() == 1 ? ContainerRun.of(starts.getFirst()) : Optional.empty();
+    }
+
+    /// The files that `docker run` or `podman run` takes variables from.
+    static List<String> containerFiles(HostUnit unit) {
+        var computing = new Computing();
+        unit.read().forEach(part -> part.text().entries().forEach(computing::take));
+        return computing.done().container().stream()
+                .flatMap(run -> run.values("--env-file"))
+                .toList();
+    }
+
+    /// Only what is handed into a container reaches etcd.
+    private Computed inContainer(HostUnit unit) {
+        return container()
+                .map(run -> {
+                    var variables = new TreeMap<String, String>(
+                            run.values("--env-file").findAny().isPresent() ? unit.variables() : Map.of());
+                    variables.putAll(run.variables(environment));
+                    return new Computed(
+                            variables,
+                            List.of(Stream.concat(Stream.of("etcd"), run.command().stream())
+                                    .toList()),
+                            startsTakenBack);
+                })
+                .orElse(this);
     }
 
     /// systemd ignores a word of `Environment=` that is not.

@@ -42,6 +42,7 @@ record HostUnit(String label, String name, List<Part> parts, Map<String, String>
                 paths.add(entry.value().replaceFirst("^-", ""));
             }
         }
+        paths.addAll(Computed.containerFiles(this));
         return paths;
     }
 

@@ -3,15 +3,17 @@ package dev.quorate.deploy.provision;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.provision.HostForm;
 import dev.quorate.runbooks.provision.NewHost;
 import dev.quorate.runbooks.provision.Rendering;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// A rendering for people, each form below a line that says what it is, and for scripts, an object for each
 /// file.
-public record RenderedFiles(NewHost host, Rendering rendering) {
+public record RenderedFiles(NewHost host, Rendering rendering, Optional<HostForm> only) {
     private static final String FOLDER = "/etc/systemd/system/etcd-member.service.d/";
 
     /// `form` is its name for scripts.
@@ -47,6 +49,10 @@ public record RenderedFiles(NewHost host, Rendering rendering) {
     }
 
     private List<Form> forms() {
+        if (only.isPresent()) {
+            var form = only.get();
+            return List.of(new Form(form.word(), form.path(), form.path(), form.text(rendering.settings())));
+        }
         var forms = new ArrayList<Form>();
         forms.add(new Form(
                 "container-linux-config",

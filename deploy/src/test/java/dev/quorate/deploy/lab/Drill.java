@@ -36,6 +36,10 @@ final class Drill implements AutoCloseable {
         return new Drill(kind, hosts);
     }
 
+    String health() throws InterruptedException {
+        return bot.says("alice", "health").text();
+    }
+
     Gateway etcd() {
         return gateway;
     }
@@ -63,13 +67,14 @@ final class Drill implements AutoCloseable {
 
     /// Alice asks, bob approves, and it ends well, while a client counts at these hosts without losing a
     /// number or meeting an outage.
-    void does(String ask, Integer... counting) throws InterruptedException, IOException {
+    Ended does(String ask, Integer... counting) throws InterruptedException, IOException {
         try (var counter = Counter.at(gateway, List.of(counting))) {
             var ended = bot.says("bob", "approve " + asked(ask));
             assertThat(ended.code()).as("%s", ended).isZero();
             var stall = counter.endsWithEveryNumberAt(voterHost());
             System.out.printf("%s: %s: longest stall %d ms%n", kind, ask, stall.toMillis());
             assertThat(stall).as("longest stall").isLessThan(OUTAGE);
+            return ended;
         }
     }
 

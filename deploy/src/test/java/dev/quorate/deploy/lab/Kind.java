@@ -23,7 +23,11 @@ record Kind(String flavor, String suite, boolean tls) {
     }
 
     String unit() {
-        return flavor.startsWith("etcd") ? flavor + ".service" : "etcd.service";
+        return switch (flavor) {
+            case "kubeadm" -> "kubelet.service";
+            case "docker" -> "store.service";
+            default -> flavor.startsWith("etcd") ? flavor + ".service" : "etcd.service";
+        };
     }
 
     @Override

@@ -40,14 +40,14 @@ final class Lab {
     /// Three new hosts with a new cluster: cheaper, and surer, than mending whatever the test before has left.
     static void renew() throws InterruptedException {
         lab("down");
-        lab("up", String.valueOf(HOSTS));
+        lab("up", String.valueOf(HOSTS), "--discovery");
         Await.holds("three healthy voters", LONG, Etcd::isHealthy);
     }
 
-    /// New hosts, with these choices of `deploy/lab up`.
+    /// New hosts, with these choices of `deploy/lab up`. They meet by discovery unless one is `--static`.
     static void boot(int hosts, List<String> choices) throws InterruptedException {
         lab("down");
-        var words = new ArrayList<>(List.of("up", String.valueOf(hosts)));
+        var words = new ArrayList<>(List.of("up", String.valueOf(hosts), "--discovery"));
         words.addAll(choices);
         lab(words.toArray(String[]::new));
     }

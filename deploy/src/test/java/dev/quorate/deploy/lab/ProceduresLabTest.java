@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The three procedures on a cluster with a static list. `deploy/procedures` chooses release, flavor and TLS; a build
-/// takes the newest 3.6 as kubespray installs it.
+/// takes the newest 3.6 as kubeadm installs it.
 @Tag("flavors")
 @Tag("built-etcd")
 final class ProceduresLabTest {
@@ -22,8 +23,7 @@ final class ProceduresLabTest {
     }
 
     static Stream<Arguments> installations() {
-        return Stream.of(
-                        System.getProperty("procedures", "3.6.17:kubespray:tls").split(",", -1))
+        return Stream.of(System.getProperty("procedures", "3.6.17:kubeadm:tls").split(",", -1))
                 .map(one -> Arguments.of((Object[]) one.split(":", -1)));
     }
 
@@ -34,12 +34,14 @@ final class ProceduresLabTest {
         var kind = new Kind(flavor, version.startsWith("3.4.") ? "bookworm" : "trixie", transport.equals("tls"));
         var passed = new ArrayList<String>();
         try (var drill = Drill.on(kind, 4, "--spare", "1", "--static", "--etcd", version)) {
-            assertThat(Lab.on(1, "etcd --version").text()).contains(version);
-            var unitFiles = Lab.on(2, "systemctl cat " + kind.unit()).out();
+            assertThat(drill.health()).contains(version);
+            var unitFiles = files(kind);
             Lab.put("story", "written before");
             losesDisk(2);
             drill.awaitsLeaderOn(1, 3);
-            drill.does("replace member 10.0.1.2", 1, 3);
+            assertThat(drill.does("replace member 10.0.1.2", 1, 3).text())
+                    .as("etcd's own log")
+                    .contains("became follower");
             drill.endsWithVoters(1, 2, 3);
             passed.add("replace");
 
@@ -50,19 +52,32 @@ final class ProceduresLabTest {
             drill.endsWithVoters(1, 2, 3);
             passed.add("recover");
 
+            drill.does("restart member 10.0.1.3", 1, 2);
+            drill.does("save snapshot", 1, 2);
+            for (var host = 1; host <= 3; host++) {
+                losesDisk(host);
+            }
+            drill.recovers("restore cluster from latest");
+            passed.add("restore");
+
             drill.does("add member node4 at 10.0.1.4", 1, 2, 3);
             drill.does("remove member 10.0.1.1", 2, 3);
             drill.endsWithVoters(2, 3, 4);
             assertThat(Lab.get("story")).endsWith("written before");
-            assertThat(Lab.on(2, "systemctl cat " + kind.unit()).out()).isEqualTo(unitFiles);
+            assertThat(files(kind)).isEqualTo(unitFiles);
             passed.add("change size");
         } finally {
             System.out.printf("| %s | %s | %s | %s |%n", version, flavor, transport, String.join(", ", passed));
         }
     }
 
+    private static List<String> files(Kind kind) throws InterruptedException {
+        return Lab.on(2, "systemctl cat " + kind.unit() + "; sudo grep -rs . /etc/kubernetes/manifests; true")
+                .out();
+    }
+
     private static void losesDisk(int host) throws InterruptedException {
         Lab.hurt(host, "kill");
-        Lab.on(host, "sudo find /var/lib/etcd* -name member -prune -exec rm -r {} +");
+        Lab.on(host, "sudo find /var/lib/etcd* \\( -name member -o -name wal \\) -prune -exec rm -r {} +");
     }
 }

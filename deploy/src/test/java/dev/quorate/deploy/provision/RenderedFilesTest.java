@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.runbooks.provision.DropIn;
+import dev.quorate.runbooks.provision.EtcdSection;
 import dev.quorate.runbooks.provision.NewHost;
 import dev.quorate.runbooks.provision.Rendering;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class RenderedFilesTest {
@@ -17,7 +19,9 @@ final class RenderedFilesTest {
                     "etcd:\n",
                     List.of(new DropIn("20-a.conf", "[Service]\nA=\"b\"\n")),
                     "{}\n",
-                    List.of("Add it first.")));
+                    List.of("Add it first."),
+                    new EtcdSection(Optional.empty(), List.of())),
+            Optional.empty());
 
     @Test
     void people_get_each_form_below_its_title() {

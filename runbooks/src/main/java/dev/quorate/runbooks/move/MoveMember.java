@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
@@ -31,8 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Moves a healthy voter to another host, in the order in which failure tolerance never falls below what it was: the
-/// new one joins as a learner and is promoted, the lead moves away if need be, the old one is removed last (etcd-
-/// operations 2.25, 3.2).
+/// new one joins as a learner and is promoted, the lead moves away if need be, the old one is removed last.
 public final class MoveMember implements Runbook {
     @Override
     public String name() {
@@ -84,6 +84,10 @@ public final class MoveMember implements Runbook {
                     "It is the only healthy voter, and whoever would lead after it has no id yet.",
                     "Ask `add member NAME at " + address + "`, and when that is done `remove member " + old.where()
                             + "`.");
+        }
+        var hands = ByHand.of(now.seen(), refusals);
+        if (hands.isPresent()) {
+            return hands.get().move(old, address);
         }
         return EtcdHost.at(old.peerUrls().getFirst().address(), now.seen(), refusals, place -> {
             var guards = new HostGuards(refusals, now.seen(), place);

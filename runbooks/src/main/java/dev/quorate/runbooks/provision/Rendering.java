@@ -8,7 +8,8 @@ import java.util.List;
 /// - `dropIns`: what it compiles to, for /etc/systemd/system/etcd-member.service.d
 /// - `ignition`: JSON for the host's first boot
 /// - `remarks`: whole sentences
-public record Rendering(String config, List<DropIn> dropIns, String ignition, List<String> remarks) {
+public record Rendering(
+        String config, List<DropIn> dropIns, String ignition, List<String> remarks, EtcdSection settings) {
     /// Container Linux's unit sets ETCD_NAME=%m. Since etcd 3.4 a flag and its variable together are fatal,
     /// so the variable has to go where the name is a flag.
     static final DropIn NAME = new DropIn("30-quorate-name.conf", """
@@ -24,7 +25,7 @@ public record Rendering(String config, List<DropIn> dropIns, String ignition, Li
 
     static Rendering of(EtcdSection section, List<String> remarks) {
         var dropIns = List.of(section.dropIn(), NAME);
-        return new Rendering(config(section), dropIns, IgnitionText.of(EtcdSection.UNIT, dropIns), remarks);
+        return new Rendering(config(section), dropIns, IgnitionText.of(EtcdSection.UNIT, dropIns), remarks, section);
     }
 
     private static String config(EtcdSection section) {

@@ -26,6 +26,7 @@ import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Joining;
 import dev.quorate.runbooks.steps.Overrides;
+import dev.quorate.runbooks.steps.PodSteps;
 import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.SecondGeneration;
 import dev.quorate.runbooks.steps.Stamp;
@@ -125,13 +126,17 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         steps.addAll(alone(forced));
         var voters = 1;
         for (var newcomer : joining) {
+            var disabled = founders().contains(newcomer.place());
+            if (disabled && newcomer.isPod()) {
+                steps.add(HostSteps.enable(newcomer.place()));
+            }
             steps.addAll(
                     voters == 1 && !version().hasLearners()
                             ? newcomer.toSecondVoter(chosen.log().member())
                             : newcomer.toVoterAgain());
             steps.add(VerifySteps.allHealthy(ask, ++voters, 0, 60));
             steps.addAll(newcomer.tidy());
-            if (founders().contains(newcomer.place())) {
+            if (disabled && !newcomer.isPod()) {
                 steps.add(HostSteps.enable(newcomer.place()));
             }
             var compared = VerifySteps.sameData(ask, voters);
@@ -235,10 +240,13 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                     new DataCheck.WritesAlone(chosen.log().member()),
                     600));
         }
-        var tidying = HostSteps.asBefore(place, forced, alone, Risk.CHANGING);
+        var pod = place.unit().isPod();
+        var tidying = pod
+                ? PodSteps.restart(place, forced, url, alone, Risk.DISASTER)
+                : HostSteps.asBefore(place, forced, alone, Risk.CHANGING);
         steps.addAll(tidying.subList(0, tidying.size() - 1));
         steps.add(tidying.getLast().sealing("what was written since the lone start is not in the copy"));
-        if (!isOld()) {
+        if (!isOld() && !pod) {
             steps.addAll(HostSteps.startAnew(place, alone));
         }
         steps.add(new Step(

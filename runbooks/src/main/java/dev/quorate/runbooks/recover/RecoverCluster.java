@@ -10,6 +10,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Set;
@@ -67,16 +68,17 @@ public final class RecoverCluster implements Runbook {
                 .findFirst()
                 .map(one -> refusals.no(
                         why + " What " + one.place().address() + " holds could not be read.",
-                        "If it may hold data that the others have lost, run `systemctl stop "
-                                + one.place().unit().name() + "` on it and ask again: then I compare."))
+                        "If it may hold data that the others have lost, run `"
+                                + one.place().unit().stopCommand() + "` on it and ask again: then I compare."))
                 .orElseGet(() ->
                         refusals.no(why, "For a failed member ask `replace member X`; `health` shows who is down."));
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
         var lost = lost(ask, cluster);
-        return new RecoveryGuards(refusals, cluster)
-                .refusal(lost)
+        return ByHand.of(cluster.seen(), refusals)
+                .map(hands -> hands.recover(ask.address("X")))
+                .or(() -> new RecoveryGuards(refusals, cluster).refusal(lost))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> from(ask, cluster, refusals));
     }
@@ -169,7 +171,7 @@ public final class RecoverCluster implements Runbook {
                 "I cannot compare the data: " + chosen.line() + ", and "
                         + others.stream().map(Survivor::holds).collect(Collectors.joining(", ")) + ".",
                 unit.running()
-                        ? "Run `systemctl stop " + unit.name() + "` on " + at + ", which serves nobody now, and ask"
+                        ? "Run `" + unit.stopCommand() + "` on " + at + ", which serves nobody now, and ask"
                                 + " again: then I can read its log."
                         : "Let somebody look at its log first; what it holds may be the most. If it is beyond reading,"
                                 + " rename its `member` directory, keep it, and ask again.");
@@ -200,7 +202,7 @@ public final class RecoverCluster implements Runbook {
                 .map(one -> known.stream().map(Survivor::holds).collect(Collectors.joining(", ")) + "; what "
                         + one.place().address()
                         + " holds cannot be read while etcd runs there. If that may be more, run"
-                        + " `systemctl stop " + one.place().unit().name() + "` on it, which serves nobody now, and ask"
+                        + " `" + one.place().unit().stopCommand() + "` on it, which serves nobody now, and ask"
                         + " again. Otherwise read")
                 .orElse("Read");
     }

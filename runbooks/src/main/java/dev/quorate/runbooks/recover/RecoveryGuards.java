@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.HostGuards;
@@ -14,24 +15,16 @@ import java.util.stream.Collectors;
 record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     /// `lost`: hosts that somebody has stated to be off.
     Optional<Refusal> refusal(Set<Address> lost) {
-        return withoutLogin()
-                .or(this::foreign)
+        return foreign()
                 .or(() -> unseen(lost))
                 .or(() -> notLost(lost))
                 .or(this::answersFromNowhere)
                 .or(() -> refusals.generations(cluster.ages()))
                 .or(this::unknownAge)
                 .or(this::units)
+                .or(this::parked)
                 .or(this::severalClusters)
                 .or(this::twins);
-    }
-
-    /// Such hosts are not out of reach, and nobody should be led to call them lost.
-    private Optional<Refusal> withoutLogin() {
-        return cluster.unreached().stream()
-                .filter(host -> host.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
-                .findFirst()
-                .map(refusals::hostUnreached);
     }
 
     /// An old peer that wakes up talks to the new cluster, for the id stays; two of them are the old
@@ -103,6 +96,17 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                                     .stream();
                 })
                 .findFirst();
+    }
+
+    /// kubelet would start, and etcd would not.
+    private Optional<Refusal> parked() {
+        return cluster.places().stream()
+                .filter(place -> place.unit().isPod() && !place.unit().startsAtBoot())
+                .findFirst()
+                .map(place -> refusals.no(
+                        "The manifest of etcd on " + place.address() + " is outside kubelet's folder.",
+                        "On " + place.address() + ": `systemctl stop kubelet`, then `mv -n " + Container.PARKED + " "
+                                + Container.MANIFEST + "`, which starts nothing. Then ask again."));
     }
 
     /// A member that answers without a quorum is alive and will be stopped; where its host cannot be worked

@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.Optional;
 import java.util.Set;
@@ -89,8 +90,9 @@ public final class RestoreCluster implements Runbook {
         if (snapshot.isEmpty()) {
             return unknown(cluster.seen(), ask.word("SNAPSHOT"), refusals);
         }
-        return new RecoveryGuards(refusals, cluster)
-                .refusal(unreached(cluster))
+        return ByHand.of(cluster.seen(), refusals)
+                .map(hands -> hands.restore(snapshot.get()))
+                .or(() -> new RecoveryGuards(refusals, cluster).refusal(unreached(cluster)))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> new Restoration(ask, cluster, refusals, snapshot.get()).plan());
     }

@@ -16,6 +16,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
@@ -84,6 +85,7 @@ public final class ReplaceMember implements Runbook {
         return new DataGuards(refusals, now)
                 .keeps(failed.peerUrls().getFirst().address())
                 .or(() -> MemberGuards.refusal(now, failed))
+                .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.replace(now, failed)))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(
                         failed.peerUrls().getFirst().address(),

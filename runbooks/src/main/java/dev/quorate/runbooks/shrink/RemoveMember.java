@@ -20,6 +20,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
@@ -147,9 +148,11 @@ public final class RemoveMember implements Runbook {
 
     private static Planned withoutHost(PlanContext now, Refusals refusals, Member member) {
         if (now.health().healthy(member)) {
-            return refusals.no(
-                    "It is alive, and its host cannot be worked on, so what is removed would go on running.",
-                    "Make its host reachable for me (see `health`), or stop etcd there and ask again.");
+            return ByHand.of(now.seen(), refusals)
+                    .map(hands -> hands.remove(now, member))
+                    .orElseGet(() -> refusals.no(
+                            "It is alive, and its host cannot be worked on, so what is removed would go on running.",
+                            "Make its host reachable for me (see `health`), or stop etcd there and ask again."));
         }
         return member.started() && !mayHaveBeenAsked(now, member)
                 ? refusals.no(

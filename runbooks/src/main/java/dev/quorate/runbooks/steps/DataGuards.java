@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Refusal;
@@ -39,19 +40,21 @@ public record DataGuards(Refusals refusals, PlanContext now) {
     }
 
     private Refusal unsure(Copies copies, Address host) {
-        var data = directory(host) + "/member";
+        var unit = now.seen().unit(host);
+        var data = new HostFocus(
+                host,
+                "",
+                directory(host),
+                unit.flatMap(HostView.UnitFacts::walDirectory).orElse(""));
         return refusals.no(
                 "I cannot tell whether the cluster has all that lies there: " + copies.words(host)
                         + ", but it has compacted that revision, and its members' hosts do not show since when they"
                         + " have their data. After a power failure members with empty disks may have founded it anew.",
-                "Look for a key that was written long before that. If the cluster has it, on " + host + ": "
-                        + "`systemctl stop " + unit(host) + "`, then `mv -nT " + data + " " + data
-                        + ".old`, which deletes nothing; then ask again. If it has not, keep etcd stopped there: that"
+                "Look for a key that was written long before that. If the cluster has it, on " + host + ": `"
+                        + unit.map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd") + "`, then `"
+                        + data.moveAside("old")
+                        + "`, which deletes nothing; then ask again. If it has not, keep etcd stopped there: that"
                         + " is the copy to save.");
-    }
-
-    private String unit(Address host) {
-        return now.seen().unit(host).map(HostView.UnitFacts::name).orElse("etcd");
     }
 
     /// Whether the others lack what this healthy voter has, or disagree about what is right. One that merely has less
@@ -103,7 +106,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         return now.seen()
                 .unit(host)
                 .filter(unit -> !unit.stopped())
-                .map(unit -> ": `systemctl stop " + unit.name() + "` ends its restarts")
+                .map(unit -> ": `" + unit.stopCommand() + "` ends its restarts")
                 .orElse("");
     }
 

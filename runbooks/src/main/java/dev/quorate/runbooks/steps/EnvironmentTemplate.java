@@ -126,7 +126,7 @@ record EnvironmentTemplate(Refusals refusals, Address at, HostView.UnitFacts uni
         return flag -> Bootstrap.hasFlag(flag) || (renamed && (flag.equals("--name") || flag.equals("-name")));
     }
 
-    private static List<String> without(List<String> arguments, Predicate<String> dropped) {
+    static List<String> without(List<String> arguments, Predicate<String> dropped) {
         var kept = new ArrayList<String>();
         for (var i = 0; i < arguments.size(); i++) {
             var argument = arguments.get(i);

@@ -73,7 +73,12 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
                         .isPresent();
     }
 
+    /// A static pod whose manifest is outside kubelet's folder.
+    boolean isParked() {
+        return unit.isPod() && !unit.startsAtBoot();
+    }
+
     public HostFocus focus() {
-        return new HostFocus(address(), unit.name(), data());
+        return new HostFocus(address(), unit.name(), data(), unit.walDirectory().orElse(""));
     }
 }

@@ -138,11 +138,22 @@ public final class HostGuards {
 
     /// The data directory is one that can be set aside whole.
     public Optional<Refusal> directory() {
-        if (unit.setting("ETCD_WAL_DIR").isPresent()) {
+        var log = unit.setting("ETCD_WAL_DIR").filter(path -> !path.isEmpty());
+        if (log.isPresent()
+                && (unit.onHost("ETCD_WAL_DIR")
+                                .filter(path -> path.matches("(/\\w[\\w.@:+-]*){2,}"))
+                                .isEmpty()
+                        || unit.walDirectory()
+                                .filter(path -> path.contains("/member/"))
+                                .isPresent()
+                        || host.facts()
+                                .etcdVersion()
+                                .filter(version -> version.generation() == Generation.V2)
+                                .isPresent())) {
             return Optional.of(refusals.no(
-                    "Its log lives apart from its data (ETCD_WAL_DIR is set), and setting only one aside would bring"
-                            + " the old id back.",
-                    "Do this one by hand; separate WAL directories are not built yet."));
+                    "Its log lies in " + log.get() + ", which I cannot set aside together with its data.",
+                    "That takes etcd 3 and a folder of its own below another, as with `ETCD_WAL_DIR=/wal/etcd`. Stop"
+                            + " etcd, move the log there, change the setting, then ask again."));
         }
         var data = host.facts().data();
         return refusals.because(

@@ -31,7 +31,7 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Stop and mask " + unit + " on " + at,
+                "Stop and mask " + unit + " on " + at + (place.unit().isPod() ? ", end etcd" : ""),
                 risk,
                 at.value(),
                 before,
@@ -69,7 +69,7 @@ public final class HostSteps {
     }
 
     /// Stop and mask what votes until then.
-    static Step stop(EtcdHost place, Member member, Check before) {
+    public static Step stop(EtcdHost place, Member member, Check before) {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
@@ -89,7 +89,7 @@ public final class HostSteps {
         var unit = place.unit().name();
         var hasLog =
                 place.host().facts().data().flatMap(HostView.DataDirectory::wal).isPresent();
-        return place.comesBack()
+        return place.comesBack() || place.isParked()
                 ? new Undo.By(
                         hasLog ? "unmask, start unless it has more data" : "unmask and start",
                         List.of(new Action.UnmaskAndStart(at, unit)),
@@ -234,7 +234,7 @@ public final class HostSteps {
         return steps;
     }
 
-    private static Step removeDropIn(EtcdHost place, Overrides overrides, Check before, Risk risk) {
+    static Step removeDropIn(EtcdHost place, Overrides overrides, Check before, Risk risk) {
         var at = place.address();
         return new Step(
                 "Remove the drop-in on " + at,
@@ -247,7 +247,7 @@ public final class HostSteps {
                 30);
     }
 
-    private static Step removeSettings(EtcdHost place, Overrides.Companion file, Risk risk) {
+    static Step removeSettings(EtcdHost place, Overrides.Companion file, Risk risk) {
         var at = place.address();
         return new Step(
                 "Remove the settings on " + at,
@@ -290,7 +290,9 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Let a boot of " + at + " start " + unit,
+                place.unit().isPod()
+                        ? "Give kubelet on " + at + " the manifest of etcd"
+                        : "Let a boot of " + at + " start " + unit,
                 Risk.CHANGING,
                 at.value(),
                 new Check.Anything(),
@@ -307,7 +309,9 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Let no boot of " + at + " start " + unit,
+                place.unit().isPod()
+                        ? "Take the manifest of etcd from kubelet on " + at
+                        : "Let no boot of " + at + " start " + unit,
                 risk,
                 at.value(),
                 new Check.Anything(),

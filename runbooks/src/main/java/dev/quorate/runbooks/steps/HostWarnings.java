@@ -19,6 +19,10 @@ public final class HostWarnings {
         if (seen.health() instanceof ClusterHealth.Clear health) {
             remarks.addAll(BesideDisk.in(seen, health).words());
         }
+        if (seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)) {
+            remarks.add("etcd is a static pod: while kubelet is stopped, the other pods of that node run on, and"
+                    + " Kubernetes may call the node NotReady");
+        }
         for (var host : seen.hosts()) {
             switch (host) {
                 case HostView.Unreached unreached ->

@@ -56,6 +56,9 @@ public record Joining(
     public List<Step> toVoter() {
         var steps = new ArrayList<Step>();
         steps.add(HostSteps.setAside(place, suffix, Risk.CHANGING));
+        if (place.isParked()) {
+            steps.add(HostSteps.enable(place));
+        }
         if (learner()) {
             steps.add(add());
             steps.addAll(override());
@@ -71,6 +74,11 @@ public record Joining(
                         new HostCheck.NoData(at(), data()))));
         if (learner()) {
             steps.add(catchUp());
+            if (isPod()) {
+                // Its restart costs nothing while it has no vote.
+                steps.addAll(PodSteps.restart(place, overrides, peerUrl, answers(), Risk.CHANGING));
+                steps.add(catchUp());
+            }
             steps.add(promote());
         }
         return steps;
@@ -101,14 +109,24 @@ public record Joining(
 
     /// Leaves nothing of ours behind and proves it. A unit that no boot would start is enabled.
     public List<Step> tidy() {
+        if (isPod()) {
+            return List.of(HostSteps.verifyNextStart(place, peerUrl, cluster));
+        }
         var steps = new ArrayList<Step>();
-        steps.addAll(
-                HostSteps.asBefore(place, overrides, new ClusterCheck.Answers(at(), unit(), peerUrl), Risk.CHANGING));
+        steps.addAll(HostSteps.asBefore(place, overrides, answers(), Risk.CHANGING));
         if (place.unit().enablement().equals("disabled")) {
             steps.add(HostSteps.enable(place));
         }
         steps.add(HostSteps.verifyNextStart(place, peerUrl, cluster));
         return steps;
+    }
+
+    public boolean isPod() {
+        return place.unit().isPod();
+    }
+
+    private Check answers() {
+        return new ClusterCheck.Answers(at(), unit(), peerUrl);
     }
 
     private Step add() {
@@ -135,7 +153,7 @@ public record Joining(
                 at().value(),
                 new HostCheck.NoData(at(), data()),
                 new Action.Start(at(), unit(), peerUrl),
-                new ClusterCheck.Answers(at(), unit(), peerUrl),
+                answers(),
                 undo,
                 120);
     }

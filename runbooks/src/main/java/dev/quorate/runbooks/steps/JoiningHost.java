@@ -18,6 +18,8 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .or(() -> new MildCures(refusals, now.seen()).ofCluster())
                 .or(this::secondVoter)
                 .or(this::guarded)
+                .or(() -> ByHand.of(now.seen(), refusals)
+                        .map(hands -> hands.add(now, address, name.orElse(address.value()))))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(address, now.seen(), refusals, place -> on(place, name, plan)));
     }

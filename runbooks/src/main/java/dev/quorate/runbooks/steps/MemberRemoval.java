@@ -24,6 +24,9 @@ public record MemberRemoval(PlanContext now, Member member, Optional<EtcdHost> p
             steps.add(HostSteps.fence(host, Risk.CHANGING, new ClusterCheck.Absent(member.id()))
                     .forGood());
             steps.add(setAside(host));
+            if (host.unit().isPod()) {
+                steps.add(PodSteps.startKubeletAlone(host));
+            }
         });
         return steps;
     }

@@ -78,6 +78,7 @@ public record MildCures(Refusals refusals, ClusterState seen) {
     public Optional<Refusal> onHost(EtcdHost place) {
         return Diagnosis.of(seen, place.host())
                 .map(found -> refusals.no(found.why(), found.instead(seen, place.host(), "again")))
+                .or(() -> new ContainerGuards(refusals, place).refusal())
                 .or(() -> script(place));
     }
 
@@ -117,9 +118,10 @@ public record MildCures(Refusals refusals, ClusterState seen) {
         return refusals.no(
                 host.address() + " holds the data of member " + member
                         + ", which somebody has removed from the cluster; a removed member never comes back.",
-                "On " + host.address() + ": `systemctl stop " + unit.name() + "`, then `mv -nT " + data.path()
-                        + "/member " + data.path() + "/member.removed`, which deletes nothing. Then ask `add member "
-                        + unit.memberName() + " at " + host.address() + "`.");
+                "On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
+                        + new EtcdHost(host, unit).focus().moveAside("removed")
+                        + "`, which deletes nothing. Then ask `add member " + unit.memberName() + " at "
+                        + host.address() + "`.");
     }
 
     /// A script may hand etcd flags that no setting shows; our variables beside them would end it.

@@ -45,6 +45,11 @@ public record Overrides(String path, String content, Optional<Companion> compani
         if (isUnread(unit)) {
             return unfit(refusals, at, unit, "reads a configuration file that I could not read");
         }
+        if (unit.container().isPresent()) {
+            return withTime(
+                    place,
+                    new ContainerTemplate(refusals, at, unit, unit.container().get(), stamp).with(bootstrap));
+        }
         return withTime(
                 place,
                 unit.configFile().isPresent()
@@ -54,7 +59,9 @@ public record Overrides(String path, String content, Optional<Companion> compani
 
     /// A start that systemd ends after some time would get a large database from its beginning again and again.
     private static Made withTime(EtcdHost place, Made made) {
-        return made instanceof Fit(var fit) && place.host().facts().symptoms().startSeconds() > 0
+        return made instanceof Fit(var fit)
+                        && !place.unit().isPod()
+                        && place.host().facts().symptoms().startSeconds() > 0
                 ? new Fit(new Overrides(
                         fit.path, fit.content + "TimeoutStartSec=infinity\n", fit.companion, fit.computed))
                 : made;
@@ -68,6 +75,11 @@ public record Overrides(String path, String content, Optional<Companion> compani
             return unfit(refusals, at, unit, "reads a configuration file that I could not read");
         }
         var settings = Bootstrap.alone(place.version().generation());
+        if (unit.container().isPresent()) {
+            return withTime(
+                    place,
+                    new ContainerTemplate(refusals, at, unit, unit.container().get(), stamp).forced(settings));
+        }
         return withTime(
                 place,
                 unit.configFile().isPresent()

@@ -71,11 +71,17 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         if (healthy > 1) {
             steps.add(VerifySteps.sameData(ask, healthy));
         }
-        var focus = new ArrayList<>(places);
         var remarks = new ArrayList<>(words);
         if (healthy > 1) {
             VerifySteps.cost(seen).ifPresent(remarks::add);
         }
+        return planWithoutComparison(title, places, remarks, steps);
+    }
+
+    /// For steps that leave the members as they are.
+    public Plan planWithoutComparison(String title, List<HostFocus> places, List<String> words, List<Step> steps) {
+        var focus = new ArrayList<>(places);
+        var remarks = new ArrayList<>(words);
         if (generation() == Generation.V2) {
             backedUp(steps)
                     .filter(place ->

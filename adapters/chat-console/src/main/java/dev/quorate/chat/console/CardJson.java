@@ -96,9 +96,7 @@ record CardJson(Card card, NoticeJson line) {
                 .with("quorum", quorum(row))
                 .with("undo", step.undo().words())
                 .with("pointOfNoReturn", step.pointOfNoReturn())
-                .texts(
-                        "commands",
-                        Commands.of(step, card.via(), card.request().plan().generation()))
+                .texts("commands", Commands.of(card.request().plan(), step, card.via()))
                 .node();
     }
 

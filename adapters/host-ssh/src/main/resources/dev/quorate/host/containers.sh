@@ -1,0 +1,51 @@
+# Before a script that may meet etcd in a container. The unit of a static pod is kubelet.service. Its manifest lies in kubelet's
+# folder, or is parked beside that folder, where nothing starts it.
+manifest=/etc/kubernetes/manifests/etcd.yaml parked=/etc/kubernetes/etcd.yaml
+
+# The processes of that pod. Only a static pod has an id without dashes, and only this one has the manifest's data directory.
+pod_processes() {
+  for comm in $(grep -lsx etcd /proc/[0-9]*/comm); do
+    process=${comm%/comm}
+    grep -qsE '/[0-9a-f]{32}/containers/etcd/' "$process/mountinfo" || continue
+    its=$(tr '\0' '\n' <"$process/cmdline" | sed -n 's/^--data-dir=//p')
+    [ -z "$its" ] || grep -qsE -e "--data-dir=$its([^A-Za-z0-9._/-]|\$)" "$manifest" "$parked" || continue
+    echo "${process#/proc/}"
+  done
+}
+
+pod_log() { ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null | head -n 1; }
+
+# Hints from a manifest, as look.sh takes them.
+pod_hints() { sed -n 's/^ *- --data-dir=/directory /p; s/^ *- --peer-cert-file=/certificate /p' "$1"; }
+
+# Tells of the pod what systemd tells of a unit. Sets `found`.
+describe_pod() { # PROPERTIES-OF-KUBELET
+  file=$manifest
+  [ -f "$file" ] || file=$parked
+  say manifest-file "$file"
+  # A drop-in of ours mounts another manifest over it at kubelet's next start.
+  ours=$(printf '%s\n' "$1" | sed -n 's/.*"\(\/run\/quorate\/zz-quorate-[A-Za-z0-9]*\.yaml\)".*/\1/p')
+  say manifest "$(head -c 65536 -- "${ours:-$file}" | tr -d '\000')"
+  for pid in $(pod_processes); do say pod-process "$pid $(ps -o etimes= -p "$pid" | tr -d ' ')"; done
+  ! command -v ctr >/dev/null || say ctr yes
+  found=$(pod_hints "$file")
+}
+
+# What `docker run` or `podman run` reads besides its words: files of variables, and where named volumes lie.
+describe_container() { # PROPERTIES
+  say uptime "$(cut -d . -f 1 /proc/uptime)"
+  printf '%s\n' "$1" | sed -n 's/.*"ExecStart":{"type":"[^"]*","data":\[\["[^"]*",\["\([^]]*\).*/\1/p' | sed 's/","/\n/g' | awk '
+    NR == 1 { engine = $0 ~ /docker$/ ? "docker" : "podman" }
+    /^--[a-z-]+=/ { option = $0; sub(/=.*/, "", option); sub(/^[^=]*=/, "") }
+    option == "--env-file" { print "file", $0 }
+    option ~ /^(-v|--volume)$/ && /^[A-Za-z0-9]/ { sub(/:.*/, ""); print engine, $0 }
+    option == "--mount" && match($0, /(source|src)=[A-Za-z0-9][^,]*/) { $0 = substr($0, RSTART, RLENGTH); sub(/.*=/, ""); print engine, $0 }
+    { option = $0 }' | while read -r kind what; do
+    if [ "$kind" != file ]; then
+      say volume "$what $(timeout -k 1 2 "$kind" volume inspect --format '{{if not .Options}}{{.Mountpoint}}{{end}}' -- "$what" 2>/dev/null)"
+    elif [ -f "$what" ]; then
+      say variables-file "$what" variables "$(head -c 65536 -- "$what" | tr -d '\000')"
+    fi
+  done
+}
+

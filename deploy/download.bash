@@ -1,0 +1,43 @@
+# shellcheck shell=bash
+# Programs that Debian lacks, from conda-forge by name and checksum. Needs no conda and no root. The caller has `download_failed`.
+#   QUORATE_CONDA_MIRROR   another address of that channel
+
+unpack_conda() { # SUBDIR/FILE SHA256 FOLDER [MEMBER...]
+  local url=${QUORATE_CONDA_MIRROR:-https://conda.anaconda.org/conda-forge}/$1 archive=$3/package.conda
+  mkdir -p "$3"
+  download "$url" "$archive" \
+    || download_failed "$url cannot be downloaded. Is this machine offline? Set https_proxy, or QUORATE_CONDA_MIRROR to a mirror."
+  echo "$2  $archive" | sha256sum --check --status || download_failed "$url does not have the checksum $2, so nothing of it is used."
+  payload_of "$archive" >"$3/payload.tar.zst"
+  decompress "$3/payload.tar.zst" | tar --extract --no-same-owner --directory="$3" "${@:4}" \
+    || download_failed "$url cannot be unpacked; is the disk full, or zstd missing?"
+  rm "$archive" "$3/payload.tar.zst"
+}
+
+# A fresh Debian has neither curl nor zstd, but apt can do both.
+apt_helper=/usr/lib/apt/apt-helper
+
+download() { # URL FILE
+  if command -v curl >/dev/null; then
+    curl --fail --silent --show-error --location --connect-timeout 20 --speed-time 60 --output "$2" "$1"
+  else
+    "$apt_helper" -qq -o APT::Sandbox::User=root download-file "$1" "$2" >&2
+  fi
+}
+
+decompress() { if command -v zstd >/dev/null; then zstd --decompress --stdout "$1"; else "$apt_helper" cat-file "$1"; fi; } # FILE
+
+# A package is a zip file without compression: each member follows a header of 30 bytes, its name, and extra fields.
+payload_of() { # ARCHIVE
+  local at=0 size name extra
+  while (($(number_in "$1" "$at" 4) == 0x04034b50)); do
+    size=$(number_in "$1" $((at + 18)) 4) name=$(number_in "$1" $((at + 26)) 2) extra=$(number_in "$1" $((at + 28)) 2)
+    ((size != 0xffffffff)) || size=$(number_in "$1" $((at + 30 + name + 4)) 8)
+    if [[ $(bytes_of "$1" $((at + 30)) 4) == pkg- ]]; then bytes_of "$1" $((at + 30 + name + extra)) "$size"; fi
+    at=$((at + 30 + name + extra + size))
+  done
+}
+
+number_in() { od -An -tu"$3" -j "$2" -N "$3" "$1"; } # FILE OFFSET BYTES
+
+bytes_of() { dd if="$1" iflag=skip_bytes,count_bytes skip=$(($2)) count=$(($3)) bs=1M status=none; } # FILE OFFSET BYTES

@@ -1,0 +1,139 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.ByHand;
+import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.MildCures;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Starts a member's etcd from its own log. One that runs is stopped first, if the cluster can spare it.
+public final class RestartMember implements Runbook {
+    @Override
+    public String name() {
+        return "restart-member";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("restart member X:MEMBER");
+    }
+
+    @Override
+    public String summary() {
+        return "start or restart etcd on one member, with the data that it has";
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
+            case Target.None(var refusal) -> refusal;
+            case Target.One(var member) -> planFor(now, member);
+        });
+    }
+
+    private static Planned planFor(PlanContext now, Member member) {
+        var refusals = new Refusals("I did not plan to restart " + member.where() + ".");
+        var url = member.peerUrls().getFirst();
+        return new DataGuards(refusals, now)
+                .keeps(url.address())
+                .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
+                        .filter(_ -> now.health().healthy(member))
+                        .map(objection -> refusals.no(objection.why(), objection.instead())))
+                .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(member)))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> EtcdHost.at(
+                        url.address(), now.seen(), refusals, place -> planOn(now, member, place, refusals)));
+    }
+
+    private static Planned planOn(PlanContext now, Member member, EtcdHost place, Refusals refusals) {
+        var guards = new HostGuards(refusals, now.seen(), place);
+        return new MildCures(refusals, now.seen())
+                .onHost(place)
+                .or(guards::unit)
+                .or(guards::directory)
+                .or(() -> guards.logOf(member.id(), now.health().id()))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> now.health().healthy(member) || remembers(place)
+                        ? now.planWithoutComparison(
+                                "restart member " + member.where() + " in "
+                                        + now.ask().cluster(),
+                                List.of(place.focus()),
+                                HostWarnings.of(now.seen()),
+                                steps(now, member, place))
+                        : refusals.no(
+                                "Its data is gone, damaged or an older copy, so it would vote without knowing what it"
+                                        + " has promised.",
+                                "Ask `replace member " + member.where() + "`."));
+    }
+
+    /// A wiped member that has started from a static list has a log without a key.
+    private static boolean remembers(EtcdHost place) {
+        return place.host()
+                .facts()
+                .data()
+                .filter(data -> data.wal().isPresent()
+                        && !data.damaged()
+                        && !DataGuards.isCopy(data)
+                        && data.end().filter(end -> end.term() <= 1).isEmpty())
+                .isPresent();
+    }
+
+    private static List<Step> steps(PlanContext now, Member member, EtcdHost place) {
+        var at = place.address();
+        var unit = place.unit().name();
+        var url = member.peerUrls().getFirst();
+        var healthy = now.health().healthy(member);
+        var steps = new ArrayList<Step>();
+        if (now.leads(member) && now.generation() == Generation.V3) {
+            steps.add(now.moveLeaderFrom(member));
+        }
+        steps.add(
+                healthy
+                        ? HostSteps.stop(place, member, new Check.Anything())
+                        : HostSteps.fence(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
+        steps.add(HostSteps.unmaskUnchanged(
+                        place,
+                        healthy ? new Check.Anything() : new DataCheck.DownWithoutMore(member.id(), at),
+                        Risk.CHANGING)
+                .forGood());
+        steps.add(new Step(
+                "Start " + unit + " on " + at,
+                Risk.CHANGING,
+                at.value(),
+                new HostCheck.HoldsLog(
+                        at,
+                        place.data(),
+                        new HostView.WalIdentity(member.id(), now.health().id())),
+                new Action.Start(at, unit, url),
+                new ClusterCheck.Answers(at, unit, url),
+                new Undo.NotNeeded(),
+                120));
+        return steps;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.runbooks.steps.Plans;
+import java.util.List;
+
+/// Saves a snapshot. It holds every secret of the cluster, so it takes two people like any other plan.
+public final class SaveBackup implements Runbook {
+    @Override
+    public String name() {
+        return "save-snapshot";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("save snapshot");
+    }
+
+    @Override
+    public String summary() {
+        return "save a verified snapshot on my own machine";
+    }
+
+    @Override
+    public boolean touchesMembers() {
+        return false;
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+        return Plans.withQuorum(
+                ask,
+                seen,
+                now -> now.planWithoutComparison(
+                        "save snapshot of " + ask.cluster(), List.of(), List.of(), List.of(now.backup())));
+    }
+}

@@ -1,0 +1,5 @@
+/// Everyday operations, which leave the list of members as it is.
+@NullMarked
+package dev.quorate.runbooks.care;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,107 @@
+package dev.quorate.runbooks.provision;
+
+import dev.quorate.core.cluster.Container;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The ways to hand a new member its settings, besides those of Container Linux.
+public enum HostForm {
+    ENV("/etc/etcd.env"),
+    UNIT("/etc/systemd/system/etcd.service"),
+    CONFIG("/etc/etcd/etcd.conf.yml"),
+    QUADLET("/etc/containers/systemd/etcd.container"),
+    DOCKER("/etc/systemd/system/etcd.service"),
+    KUBEADM(Container.PARKED);
+
+    private static final String DATA = "/var/lib/etcd";
+    private static final String SERVICE =
+            "[Unit]\nDescription=etcd\nWants=network-online.target\nAfter=network-online.target%s\n\n[Service]\n%s\n"
+                    + "Restart=on-failure\nRestartSec=5\n\n[Install]\nWantedBy=multi-user.target\n";
+    private static final String POD = """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: etcd, namespace: kube-system, labels: {component: etcd, tier: control-plane}}
+        spec:
+          hostNetwork: true
+          priorityClassName: system-node-critical
+          containers:
+          - name: etcd
+            image: registry.k8s.io/etcd:%s-0
+            command:
+            - etcd
+        %s    volumeMounts:
+            - {name: data, mountPath: /var/lib/etcd}
+            - {name: certificates, mountPath: /etc/kubernetes/pki/etcd}
+          volumes:
+          - {name: data, hostPath: {path: /var/lib/etcd, type: DirectoryOrCreate}}
+          - {name: certificates, hostPath: {path: /etc/kubernetes/pki/etcd, type: DirectoryOrCreate}}
+        """;
+
+    private final String path;
+
+    HostForm(String path) {
+        this.path = path;
+    }
+
+    public String path() {
+        return path;
+    }
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public String text(EtcdSection section) {
+        var entries = Stream.concat(Stream.of(EtcdSection.text("data_dir", DATA)), section.entries().stream())
+                .toList();
+        var version = section.version().orElseThrow();
+        var image = "gcr.io/etcd-development/etcd:v" + version;
+        var flags = each(entries, " \\\n  --%1$s=%3$s");
+        return switch (this) {
+            case ENV -> each(entries, "%2$s=%3$s\n");
+            case UNIT ->
+                SERVICE.formatted("", "Type=notify\nTimeoutStartSec=infinity\nExecStart=/usr/local/bin/etcd" + flags);
+            case CONFIG -> configuration(entries);
+            case QUADLET ->
+                "[Container]\nImage=" + image + "\nNetwork=host\nVolume=" + DATA + ":" + DATA
+                        + "\nVolume=/etc/ssl:/etc/ssl:ro\n" + each(entries, "Environment=%2$s=%3$s\n")
+                        + "\n[Service]\nStateDirectory=etcd\nRestart=on-failure\nRestartSec=5\n";
+            case DOCKER ->
+                SERVICE.formatted(
+                        " docker.service",
+                        "ExecStart=/usr/bin/docker run --rm --name etcd --network host -v " + DATA + ":" + DATA
+                                + " -v /etc/ssl:/etc/ssl:ro " + image + " etcd" + flags
+                                + "\nExecStop=/usr/bin/docker stop etcd");
+            case KUBEADM -> POD.formatted(version, each(entries, "    - --%1$s=%3$s\n"));
+        };
+    }
+
+    /// The settings of TLS stand in blocks there.
+    private static String configuration(List<EtcdSection.Entry> entries) {
+        var blocks = new TreeMap<String, String>();
+        for (var entry : entries) {
+            var tls = entry.key().matches(".*_(file|auth)");
+            var block = entry.key().startsWith("peer_") ? "peer-transport-security:\n" : "client-transport-security:\n";
+            blocks.merge(
+                    tls ? block : "",
+                    (tls ? "  " : "")
+                            + each(List.of(entry), entry.text() ? "%1$s: \"%3$s\"\n" : "%1$s: %3$s\n")
+                                    .replaceFirst("^peer-", ""),
+                    String::concat);
+        }
+        return blocks.entrySet().stream()
+                .map(block -> block.getKey() + block.getValue())
+                .collect(Collectors.joining());
+    }
+
+    /// `line` takes the flag, the variable and the value.
+    private static String each(List<EtcdSection.Entry> entries, String line) {
+        return entries.stream()
+                .map(entry -> line.formatted(
+                        entry.key().replace('_', '-'), "ETCD_" + entry.key().toUpperCase(Locale.ROOT), entry.value()))
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.plan.Refusal;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Ways of running etcd in a container that a plan could not change safely, each with the line to write instead.
+record ContainerGuards(Refusals refusals, EtcdHost place) {
+    Optional<Refusal> refusal() {
+        return hidden().or(() -> place.unit().container().flatMap(this::of));
+    }
+
+    /// Variables of a drop-in would not reach etcd. Flatcar's wrapper passes them on.
+    private Optional<Refusal> hidden() {
+        var unit = place.unit();
+        var flags = place.host().facts().symptoms().scriptFlags();
+        return because(
+                unit.shellText()
+                                .filter(text -> text.matches("(?s).*(docker|podman) .*run .*"))
+                                .isPresent()
+                        || (Stream.of("--env-file", "--net", "--network", "--volume")
+                                        .anyMatch(flags::contains)
+                                && !unit.script().endsWith("/etcd-wrapper")),
+                "starts its container through a script, where I cannot change its settings",
+                "the script's command as `ExecStart=/usr/bin/docker run ...`");
+    }
+
+    private Optional<Refusal> of(Container container) {
+        var unit = place.unit();
+        return because(
+                        !container.unread().isEmpty(),
+                        "takes variables from " + String.join(", ", container.unread()) + ", which I cannot read",
+                        "`--env-file=/PATH` with a plain path that exists")
+                .or(() -> because(
+                        unit.setting("ETCD_CONFIG_FILE").isPresent(),
+                        "gives etcd a configuration file inside its container",
+                        "each `KEY: VALUE` of it as `--KEY=VALUE` in place of `--config-file`"))
+                .or(() -> because(
+                        unit.setting("ETCD_DATA_DIR").isEmpty(),
+                        "leaves the data directory to its image",
+                        "`--data-dir=PATH` with the path that etcd uses now"))
+                .or(() -> because(
+                        ContainerRun.of(unit.arguments())
+                                .filter(run -> run.engine().equals("docker") && run.detaches())
+                                .isPresent(),
+                        "starts its container in the background, so systemd does not know whether etcd runs",
+                        "`docker run` without `-d`, and `Type=simple`"))
+                .or(() -> refusals.because(
+                        container.isPod() && !place.version().hasLearners(),
+                        "A static pod joins as a learner, and etcd " + place.version() + " has none.",
+                        "Use `kubeadm join`, or upgrade to etcd 3.4 first."))
+                .or(() -> refusals.because(
+                        unit.onHost("ETCD_DATA_DIR").isEmpty(),
+                        "The data of etcd on " + place.address() + " is in no folder of the host that I can find.",
+                        "Do not stop that container: its data may go with it. Ask `save snapshot` first. Then mount a"
+                                + " folder at"
+                                + " " + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member."));
+    }
+
+    private Optional<Refusal> because(boolean holds, String what, String line) {
+        return refusals.because(
+                holds,
+                (place.unit().isPod() ? Container.MANIFEST : place.unit().name()) + " on " + place.address() + " "
+                        + what + ".",
+                "Write " + line + ", `systemctl daemon-reload`, then ask again.");
+    }
+}
