@@ -10,7 +10,7 @@
 
   <groupId>dev.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>A chat bot that replaces failed etcd members with the approval of a second engineer.</description>
@@ -30,11 +30,13 @@
   </modules>
 
   <properties>
+    <!-- The version of Quorate, for every module and every package. -->
+    <revision>0.2.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- One fixed time inside every jar: the same sources give the same bytes. Moved by hand with each release. -->
-    <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-25T00:00:00Z</project.build.outputTimestamp>
 
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>

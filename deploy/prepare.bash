@@ -18,14 +18,9 @@ is_root() { [[ $(id -u) == 0 ]]; }
 # Real hosts need namespaces, mounts and a bridge.
 can_lab() { [[ $(uname -s) == Linux ]] && is_root && command -v apt-get >/dev/null; }
 
-have_java() {
-  local home found
-  found=$(command -v javac) && found=$(dirname "$(dirname "$(realpath "$found")")")
-  for home in "${JAVA_HOME:-}" "$found" /usr/lib/jvm/*25*; do
-    [[ -x $home/bin/javac ]] && [[ $("$home/bin/javac" -version 2>&1) == "javac 25"* ]] && return
-  done
-  return 1
-}
+property() { sed -n "s,.*<$1>\(.*\)</$1>.*,\1,p" "$root/pom.xml"; } # NAME, in the root POM
+
+architecture() { uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/'; }
 
 install_missing() { # PACKAGE...: the first that apt knows
   is_root && command -v apt-get >/dev/null || return 1
@@ -39,27 +34,8 @@ install_missing() { # PACKAGE...: the first that apt knows
   return 1
 }
 
-# Printed and not done: whose packages a machine trusts is for its owner to say. The steps are Adoptium's own
-# (adoptium.net/installation/linux), with the key bound to its repository.
-how_to_get_java() {
-  cat <<'TEXT'
-a JDK 25 is needed. Install one and call me again. As root,
-on Debian 13, Ubuntu 24.04 and newer ones:
-  apt-get update && apt-get install openjdk-25-jdk-headless
-on Debian 12, which has none, Temurin from Adoptium's repository:
-  apt-get update && apt-get install wget ca-certificates && mkdir -p /etc/apt/keyrings
-  wget -O /etc/apt/keyrings/adoptium.asc https://packages.adoptium.net/artifactory/api/gpg/key/public
-  echo "deb [signed-by=/etc/apt/keyrings/adoptium.asc] https://packages.adoptium.net/artifactory/deb bookworm main" >/etc/apt/sources.list.d/adoptium.list
-  apt-get update && apt-get install temurin-25-jdk
-elsewhere: https://adoptium.net/installation
-TEXT
-}
-
-need_tools() {
-  have_java || install_missing temurin-25-jdk openjdk-25-jdk-headless || stop 2 "$(how_to_get_java)"
-  command -v mvn >/dev/null || install_missing maven \
-    || stop 2 "Maven 3.8.7 or newer is needed and I could not install it: install it and call me again."
-}
+# shellcheck source=deploy/java.bash
+source "$root/deploy/java.bash"
 
 await_bot() { # PROCESS LOG WORDS: until its log has them
   local _
@@ -73,7 +49,8 @@ await_bot() { # PROCESS LOG WORDS: until its log has them
 
 # The jars are there and nothing they are made from is newer.
 is_built() {
-  local jar=$root/deploy/target/lib/deploy-0.1.0.jar
+  local jar
+  jar=$(echo "$root"/deploy/target/lib/deploy-*.jar)
   [[ -f $jar ]] && [[ -z $(find "$root"/pom.xml "$root"/*/pom.xml "$root"/adapters/*/pom.xml "$root"/*/src/main "$root"/adapters/*/src/main -newer "$jar" -print -quit) ]]
 }
 

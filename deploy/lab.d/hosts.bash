@@ -52,6 +52,8 @@ make_data_disk() { # HOST
   mkfs.ext4 -q -m 0 -L "$(name_of "$1")-data" -E lazy_itable_init=1,lazy_journal_init=1,nodiscard "$directory/data.img"
   mkdir -p "$directory/root$etcd_data"
   mount -o loop "$directory/data.img" "$directory/root$etcd_data"
+  # Else the machine keeps each page of a database twice.
+  losetup --direct-io=on "$(findmnt --noheadings --output SOURCE "$directory/root$etcd_data")" 2>/dev/null || true
   rmdir "$directory/root$etcd_data/lost+found"
   chroot "$directory/root" chown etcd: "$etcd_data"
 }

@@ -9,6 +9,8 @@ import java.util.List;
 interface Access {
     Ports into(ClusterSettings cluster);
 
+    default void closeIdle() {}
+
     /// - `open`: to be closed when the bot is
     record Ports(EtcdPort etcd, HostPort hosts, List<AutoCloseable> open) {
         public Ports {

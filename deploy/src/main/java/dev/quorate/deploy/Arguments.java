@@ -1,18 +1,26 @@
 package dev.quorate.deploy;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.command.Suggestion;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.upgrade.Release;
 import dev.quorate.deploy.Call.RecordExport;
+import dev.quorate.deploy.record.RunList;
+import dev.quorate.deploy.setup.Hints;
+import dev.quorate.deploy.setup.Setup;
+import dev.quorate.runbooks.provision.HostForm;
 import dev.quorate.runbooks.provision.NewHost;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -24,7 +32,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// What was typed at the shell as a Call. Pure.
+/// What was typed at the shell as a Call.
 final class Arguments {
     private static final int LONGEST_TIMEOUT_SECONDS = 7 * 24 * 3600;
 
@@ -33,7 +41,10 @@ final class Arguments {
     private Arguments() {}
 
     static Call parse(String... arguments) {
-        var program = new CommandLine(Usage.all());
+        var program = new CommandLine(Usage.all()).setCaseInsensitiveEnumValuesAllowed(true);
+        if (arguments.length == 0) {
+            return new Call.Misuse(Usage.WELCOME);
+        }
         try {
             return call(program, program.parseArgs(arguments));
         } catch (ParameterException e) {
@@ -47,6 +58,12 @@ final class Arguments {
             last = last.subcommand();
         }
         var command = last.commandSpec().commandLine();
+        if (!last.unmatched().isEmpty()) {
+            return misuse(command, stray(command, last.unmatched()));
+        }
+        if (parsed.isVersionHelpRequested()) {
+            return new Call.Version();
+        }
         if (last.isUsageHelpRequested()) {
             return help(command);
         }
@@ -56,7 +73,30 @@ final class Arguments {
             case "quorate check" -> check(last);
             case "quorate render" -> render(last);
             case "quorate chat" -> chat(last);
-            case "quorate record list" -> new Call.RecordList(config(last), json(last));
+            case "quorate record list" -> list(last);
+            case "quorate health" ->
+                new Call.Health(
+                        path(last, "--config"),
+                        word(last),
+                        hints(last, Optional.empty()),
+                        last.hasMatchedOption("--watch"),
+                        json(last));
+            case "quorate init" ->
+                new Call.Init(
+                        path(last, "--config"),
+                        hints(last, word(last)),
+                        new Setup.Choices(
+                                text(last, "--name"),
+                                text(last, "--people"),
+                                text(last, "--ssh-user"),
+                                text(last, "--trust"),
+                                last.hasMatchedOption("--no-ssh")));
+            case "quorate completion" ->
+                word(last)
+                        .flatMap(Manuals::completion)
+                        .<Call>map(Call.Help::new)
+                        .orElseGet(() -> misuse(command, "SHELL is bash, zsh or fish"));
+            case "quorate manual" -> new Call.Help(Manuals.page());
             case "quorate record show" ->
                 new Call.RecordShow(config(last), last.matchedPositionalValue(0, ""), json(last));
             case "quorate record export" -> export(last);
@@ -65,6 +105,58 @@ final class Arguments {
             case "quorate help" -> explained(program, last.matchedPositionalValue(0, List.of()));
             default -> misuse(command, "a command is missing");
         };
+    }
+
+    private static Hints hints(ParseResult parsed, Optional<String> endpoint) {
+        return new Hints(
+                endpoint.or(() -> text(parsed, "--endpoints")),
+                path(parsed, "--inventory"),
+                path(parsed, "--certs"),
+                path(parsed, "--cacert"),
+                path(parsed, "--cert"),
+                path(parsed, "--key"),
+                text(parsed, "--user"),
+                path(parsed, "--password-file"));
+    }
+
+    private static Call list(ParseResult parsed) {
+        int limit = parsed.matchedOptionValue("--limit", Integer.MAX_VALUE);
+        try {
+            var filter = new RunList.Filter(
+                    text(parsed, "--since").map(Arguments::since).orElse(Instant.EPOCH),
+                    text(parsed, "--cluster"),
+                    limit);
+            return limit < 1
+                    ? misuse(line(parsed), "--limit takes 1 or more")
+                    : new Call.RecordList(config(parsed), json(parsed), filter);
+        } catch (DateTimeParseException _) {
+            return misuse(line(parsed), "--since takes 30m, 12h, 7d, 2026-12-01 or 2026-12-01T03:00:00Z");
+        }
+    }
+
+    private static Instant since(String text) {
+        return text.matches("(?i)\\d{1,5}[mhd]")
+                ? new SystemClock().now().minus(Duration.parse((text.matches("(?i).*d") ? "P" : "PT") + text))
+                : Instant.parse(text.contains(":") ? text : text + "T00:00:00Z");
+    }
+
+    private static Optional<Path> path(ParseResult parsed, String option) {
+        return Optional.ofNullable(parsed.<@Nullable Path>matchedOptionValue(option, null));
+    }
+
+    private static Optional<String> word(ParseResult parsed) {
+        return Optional.of(parsed.matchedPositionalValue(0, "")).filter(word -> !word.isEmpty());
+    }
+
+    private static String stray(CommandLine command, List<String> words) {
+        var known = Stream.concat(
+                        command.getSubcommands().keySet().stream(),
+                        command.getCommandSpec().options().stream().map(OptionSpec::longestName))
+                .toList();
+        return Suggestion.among(words.getFirst(), known)
+                .filter(meant -> !meant.equals(words.getFirst()))
+                .map(meant -> words.getFirst() + " is not known, did you mean `" + meant + "`")
+                .orElse(String.join(" ", words) + " does not belong here");
     }
 
     private static Call export(ParseResult parsed) {
@@ -90,7 +182,9 @@ final class Arguments {
 
     private static Call rehearse(ParseResult parsed) {
         try {
-            return new Call.Rehearse(Path.of(text(parsed, "--socket").orElseThrow()));
+            return text(parsed, "--socket")
+                    .<Call>map(socket -> new Call.Rehearse(Path.of(socket)))
+                    .orElseGet(Call.Tour::new);
         } catch (InvalidPathException e) {
             return misuse(line(parsed), "--socket is not a path");
         }
@@ -98,6 +192,9 @@ final class Arguments {
 
     /// Files alone need no configuration; without files it is where a package puts it.
     private static Call check(ParseResult parsed) {
+        if (parsed.hasMatchedOption("--syntax")) {
+            return new Call.CheckSyntax(config(parsed));
+        }
         var files = parsed.<List<Path>>matchedPositionalValue(0, List.of());
         if (!files.isEmpty() && files.getFirst().equals(UPGRADE)) {
             return checkUpgrade(
@@ -131,7 +228,8 @@ final class Arguments {
                         config(parsed),
                         parsed.matchedPositionalValue(0, ""),
                         new NewHost(name, new Address(address)),
-                        json(parsed))
+                        json(parsed),
+                        Optional.ofNullable(parsed.<@Nullable HostForm>matchedOptionValue("--form", null)))
                 : misuse(line(parsed), "ADDRESS takes the IP address or DNS name of one host, without a port");
     }
 
@@ -205,8 +303,7 @@ final class Arguments {
     /// By the kind of the mistake, never by picocli's text.
     private static String complaint(ParameterException mistake) {
         return switch (mistake) {
-            case UnmatchedArgumentException unmatched ->
-                String.join(" ", unmatched.getUnmatched()) + " does not belong here";
+            case UnmatchedArgumentException unmatched -> stray(mistake.getCommandLine(), unmatched.getUnmatched());
             case MissingParameterException missing ->
                 missing.getMissing().stream().map(Arguments::name).collect(Collectors.joining(", "))
                         + " is missing or has no value";

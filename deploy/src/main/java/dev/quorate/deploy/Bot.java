@@ -31,6 +31,7 @@ final class Bot {
     private static final Duration TICK = Duration.ofSeconds(1);
     /// Whoever clicked waits for it.
     private static final Duration OTHERS = Duration.ofMillis(300);
+    private static final int FEW_CLUSTERS = 3;
     private static final Duration TRIM = Duration.ofMinutes(1);
 
     /// Two for each cluster, and some.
@@ -43,12 +44,15 @@ final class Bot {
     private final OpenStore store;
     private final Clock clock;
     private final Engine engine;
+    private final Access access;
+    private volatile boolean closed;
     private final List<ConsoleChat> consoles;
     private final List<Connection> services;
 
     private Bot(Configuration configuration, OpenStore store, Access access, Clock clock) {
         this.configuration = configuration;
         this.store = store;
+        this.access = access;
         this.clock = clock;
         open(store.journal());
         var kept = store.store();
@@ -91,8 +95,14 @@ final class Bot {
         var chats = new ArrayList<ChatPort>(consoles.stream().map(this::shared).toList());
         services.forEach(service -> chats.add(service.chat()));
         engine.connect(chats);
-        warmUp();
+        // Open runs do not wait for a look at a hundred other clusters.
+        if (configuration.clusters().size() > FEW_CLUSTERS) {
+            opened.push(Thread.ofVirtual().name("first look").start(this::warmUp)::interrupt);
+        } else {
+            warmUp();
+        }
         engine.recover();
+        every(TRIM, "idle connections", access::closeIdle);
         every(TICK, "expiry", engine::tick);
         var forgeries = new Forgeries(store.journal(), engine::announce, clock);
         every(TICK, "forged deliveries", () -> whileLeading(forgeries::lookAtDeliveries));
@@ -189,8 +199,8 @@ final class Bot {
         ports.open().forEach(opened::push);
         return new Engine.Watched(
                 cluster.inventory(),
-                new FencedEtcd(ports.etcd(), store::mayAct),
-                new FencedHosts(ports.hosts(), store::mayAct));
+                new FencedEtcd(ports.etcd(), this::mayAct),
+                new FencedHosts(ports.hosts(), this::mayAct));
     }
 
     /// Our own log has the line, too: where systemd's journal is sent on, that is a witness as well.
@@ -208,7 +218,13 @@ final class Bot {
         return part;
     }
 
+    /// After a reload a run that was cut off may still have its thread.
+    private boolean mayAct() {
+        return !closed && store.mayAct();
+    }
+
     private void close() {
+        closed = true;
         while (!opened.isEmpty()) {
             var part = opened.pop();
             try {

@@ -2,6 +2,10 @@ package dev.quorate.deploy;
 
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.upgrade.Release;
+import dev.quorate.deploy.record.RunList;
+import dev.quorate.deploy.setup.Hints;
+import dev.quorate.deploy.setup.Setup;
+import dev.quorate.runbooks.provision.HostForm;
 import dev.quorate.runbooks.provision.NewHost;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +28,7 @@ sealed interface Call {
     /// All clusters of the configuration where none is named.
     record CheckUpgrade(Path config, Release to, Optional<String> cluster, boolean json) implements Call {}
 
-    record Render(Path config, String cluster, NewHost host, boolean json) implements Call {}
+    record Render(Path config, String cluster, NewHost host, boolean json, Optional<HostForm> form) implements Call {}
 
     /// `socket` comes from the configuration where it is empty.
     record Chat(
@@ -38,7 +42,7 @@ sealed interface Call {
             Optional<Duration> timeout)
             implements Call {}
 
-    record RecordList(Path config, boolean json) implements Call {}
+    record RecordList(Path config, boolean json, RunList.Filter filter) implements Call {}
 
     record RecordShow(Path config, String run, boolean json) implements Call {}
 
@@ -53,6 +57,17 @@ sealed interface Call {
 
     /// `file` is empty for the store itself.
     record RecordVerify(Path config, Optional<Path> file, Optional<Checkpoint> witness) implements Call {}
+
+    /// A whole replacement on a cluster in memory.
+    record Tour() implements Call {}
+
+    record CheckSyntax(Path config) implements Call {}
+
+    /// `config` is empty where none was named.
+    record Health(Optional<Path> config, Optional<String> cluster, Hints hints, boolean watch, boolean json)
+            implements Call {}
+
+    record Init(Optional<Path> config, Hints hints, Setup.Choices choices) implements Call {}
 
     record Version() implements Call {}
 

@@ -22,7 +22,7 @@ record Chatting(Call.Chat call, Streams streams) {
     }
 
     private int run(Path socket) {
-        var terminal = isTerminal();
+        var terminal = Streams.isTerminal();
         var options = new ClientOptions(
                 socket,
                 call.room(),
@@ -32,28 +32,18 @@ record Chatting(Call.Chat call, Streams streams) {
                 call.noWait(),
                 call.timeout(),
                 terminal,
-                terminal
-                        && Optional.ofNullable(System.getenv("NO_COLOR"))
-                                .orElse("")
-                                .isEmpty(),
-                Optional.of(history()),
+                Streams.hasColor(),
+                Optional.of(stateFolder().resolve("history")),
                 ClientOptions.PATIENCE);
         return new ConsoleClient(options, System.in, streams.out(), streams.err()).run();
     }
 
     /// Where the XDG base directories put what a program remembers.
-    private static Path history() {
+    static Path stateFolder() {
         var state = Optional.ofNullable(System.getenv("XDG_STATE_HOME"))
                 .filter(path -> path.startsWith("/"))
                 .map(Path::of)
                 .orElseGet(() -> Path.of(System.getProperty("user.home", "."), ".local", "state"));
-        return state.resolve("quorate").resolve("history");
-    }
-
-    /// Java 25 answers null without a terminal, as it did before 22.
-    private static boolean isTerminal() {
-        return Optional.ofNullable(System.console())
-                .map(java.io.Console::isTerminal)
-                .orElse(false);
+        return state.resolve("quorate");
     }
 }

@@ -28,14 +28,31 @@ record Checking(Call.Check call, Clock clock, Streams streams) {
     private int run(Path config) throws InterruptedException {
         return switch (ConfigurationFile.read(config)) {
             case Loaded.Wrong<Configuration>(var line) -> streams.misused(line);
-            case Loaded.Read<Configuration>(var read) -> print(findings(read));
+            case Loaded.Read<Configuration>(var read) -> {
+                var findings = findings(read);
+                var code = print(findings);
+                if (!call.json()) {
+                    streams.print(List.of("next: " + next(findings, config)));
+                }
+                yield code;
+            }
         };
     }
 
-    private List<Finding> findings(Configuration configuration) throws InterruptedException {
+    private static String next(List<Finding> findings, Path config) {
+        return findings.stream()
+                .filter(Finding::fails)
+                .findFirst()
+                .map(first -> first.what().split(": ", 2)[0] + ": " + first.instead())
+                .orElse("quorate health" + (config.equals(Usage.CONFIG) ? "" : " --config " + config));
+    }
+
+    List<Finding> findings(Configuration configuration) throws InterruptedException {
         JavaLogging.redirect();
-        try (var ways = new Ways(configuration, clock)) {
-            var findings = new ArrayList<>(new Checkup(configuration, ways.watches(), LOOK, clock).findings());
+        try (var ways = new Ways(configuration, clock);
+                var waiting = streams.waiting("checking clusters")) {
+            var findings = new ArrayList<>(new Checkup(configuration, ways.watches(), LOOK, clock)
+                    .findings(done -> waiting.done(done, ways.watches().size())));
             if (!call.files().isEmpty()) {
                 var clusters = new ClusterLook(clock, LOOK).clusters(ways.watches());
                 findings.addAll(new FileCheck(clusters).findings(call.files()));
@@ -44,12 +61,23 @@ record Checking(Call.Check call, Clock clock, Streams streams) {
         }
     }
 
-    private int print(List<Finding> findings) {
+    int print(List<Finding> findings) {
         var now = clock.now();
         streams.print(
                 call.json(),
                 findings.stream().map(finding -> finding.json(now)).toList(),
-                findings.stream().map(Finding::line).toList());
+                findings.stream().map(Checking::line).toList());
         return findings.stream().anyMatch(Finding::fails) ? Exit.BAD : Exit.GOOD;
+    }
+
+    private static String line(Finding finding) {
+        var color = switch (finding.level()) {
+            case OK -> 32;
+            case WARN -> 33;
+            case FAIL -> 31;
+        };
+        return Streams.hasColor()
+                ? finding.line().replaceFirst("\\S+", "\033[" + color + "m$0\033[0m")
+                : finding.line();
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.deploy;
 
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.check.Watch;
@@ -30,10 +31,13 @@ record HostRendering(Call.Render call, Clock clock, Streams streams) {
     }
 
     private int render(Watch watch) throws InterruptedException {
-        var seen = new ClusterLook(clock, Checking.LOOK).at(watch);
+        ClusterState seen;
+        try (var _ = streams.waiting("looking")) {
+            seen = new ClusterLook(clock, Checking.LOOK).at(watch);
+        }
         return switch (Provisioning.of(seen, watch.inventory().id(), call.host())) {
             case Provisioning.Fit(var rendering) -> {
-                var files = new RenderedFiles(call.host(), rendering, Optional.empty());
+                var files = new RenderedFiles(call.host(), rendering, call.form());
                 yield streams.print(call.json(), files.json(clock.now()), files.lines());
             }
             case Provisioning.Unfit(var refusal) -> refuse(refusal);

@@ -30,6 +30,7 @@ final class LeadershipLoop {
     private final Access access;
     private final Clock clock;
     private final Runnable ready;
+    private final Object starting = new Object();
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
     private final AtomicReference<@Nullable StandbyListener> standbyListener = new AtomicReference<>();
@@ -60,6 +61,13 @@ final class LeadershipLoop {
         endTurn();
     }
 
+    /// As `end`, where the process goes on: a turn that is just beginning is waited for, so that nothing stays open.
+    void handOver() {
+        synchronized (starting) {
+            end();
+        }
+    }
+
     boolean isOver() {
         return over.get();
     }
@@ -72,10 +80,17 @@ final class LeadershipLoop {
     }
 
     private void start(OpenStore store, Runnable whenQuiet) throws CannotListen {
-        var made = made(store, whenQuiet);
-        turn.set(made);
-        made.bot().start(this::endStandIn);
-        ready.run();
+        synchronized (starting) {
+            if (over.get()) {
+                store.journal().close();
+                whenQuiet.run();
+                return;
+            }
+            var made = made(store, whenQuiet);
+            turn.set(made);
+            made.bot().start(this::endStandIn);
+            ready.run();
+        }
     }
 
     /// One that cannot be made has nothing under way.

@@ -1,9 +1,11 @@
 package dev.quorate.deploy;
 
+import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.Loaded;
+import dev.quorate.deploy.setup.CannotSetUp;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +30,9 @@ public final class Main {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Exit.BAD;
+        } catch (CannotSetUp e) {
+            streams.failed(Escaped.line(String.valueOf(e.getMessage())));
+            return e.isMisuse() ? Exit.USAGE : Exit.BAD;
         } catch (RuntimeException | Error e) {
             LoggerFactory.getLogger(Main.class).debug("a fault of ours", e);
             return streams.failed(
@@ -36,7 +41,7 @@ public final class Main {
         }
     }
 
-    private int run(Call call) throws InterruptedException {
+    private int run(Call call) throws InterruptedException, CannotSetUp {
         return switch (call) {
             case Call.Serve(var config) -> serve(config);
             case Call.Rehearse(var socket) -> new Rehearsing(socket, clock, streams).run();
@@ -44,7 +49,15 @@ public final class Main {
             case Call.CheckUpgrade check -> new UpgradeChecking(check, clock, streams).run();
             case Call.Render render -> new HostRendering(render, clock, streams).run();
             case Call.Chat chat -> new Chatting(chat, streams).run();
-            case Call.RecordList(var config, var json) -> new RecordReading(config, streams).list(json);
+            case Call.RecordList(var config, var json, var filter) ->
+                new RecordReading(config, streams).list(json, filter);
+            case Call.Tour _ -> Rehearsing.tour(clock, streams);
+            case Call.Health health -> new HealthCommand(health, clock, streams).run();
+            case Call.Init init -> new InitCommand(init, clock, streams).run();
+            case Call.CheckSyntax(var config) ->
+                ConfigurationFile.read(config) instanceof Loaded.Wrong<Configuration>(var lines)
+                        ? streams.misused(lines)
+                        : Exit.GOOD;
             case Call.RecordExport(var config, var run, var format) ->
                 new RecordReading(config, streams).export(run, format);
             case Call.RecordVerify(var config, var file, var witness) ->
@@ -59,7 +72,7 @@ public final class Main {
     private int serve(Path config) throws InterruptedException {
         return switch (ConfigurationFile.read(config)) {
             case Loaded.Wrong<Configuration>(var line) -> streams.misused(line);
-            case Loaded.Read<Configuration>(var read) -> new Serving(read, clock, streams).run();
+            case Loaded.Read<Configuration>(var read) -> new Serving(config, read, clock, streams).run();
         };
     }
 }

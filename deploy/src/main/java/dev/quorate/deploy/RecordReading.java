@@ -23,9 +23,9 @@ import java.util.function.ToIntFunction;
 /// `quorate record`: reads the store and nothing else of the configuration, beside a running bot or without
 /// one.
 record RecordReading(Path config, Streams streams) {
-    int list(boolean json) {
+    int list(boolean json, RunList.Filter filter) {
         return withJournal(journal -> {
-            var runs = RunList.of(journal);
+            var runs = RunList.of(journal.headings(), filter, () -> journal);
             return streams.print(json, runs.json(), runs.lines());
         });
     }
@@ -66,7 +66,7 @@ record RecordReading(Path config, Streams streams) {
 
     int verify(Optional<Path> file, Optional<Checkpoint> witness) {
         return file.map(export -> told(export.toString(), RecordFile.verify(export, witness), unproven(witness)))
-                .orElseGet(() -> withJournal(journal -> told("the record", journal.verify(witness), "")));
+                .orElseGet(() -> withJournal(journal -> told("the record", verified(journal, witness), "")));
     }
 
     /// Runs said such checkpoints before there was a hash over each run.
@@ -75,6 +75,12 @@ record RecordReading(Path config, Streams streams) {
                 .map(kept -> "; of its events, the checkpoint proves the one at " + kept.position()
                         + " alone: verify the store with it for the others")
                 .orElse("");
+    }
+
+    private Verification verified(SqlJournal journal, Optional<Checkpoint> witness) {
+        try (var _ = streams.waiting("verifying the record")) {
+            return journal.verify(witness);
+        }
     }
 
     private int told(String what, Verification verification, String but) {

@@ -1,10 +1,15 @@
 package dev.quorate.deploy;
 
 import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.Hangup;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.Loaded;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,16 +23,26 @@ final class Serving {
 
     private static final Duration LAST = Duration.ofSeconds(16);
 
-    private final Configuration configuration;
+    private final Path file;
+    private final Clock clock;
+    private final Thread serving = Thread.currentThread();
+    private volatile Configuration configuration;
+    private volatile boolean stopping;
+    private Optional<Configuration> reloaded = Optional.empty();
     private final Streams streams;
-    private final LeadershipLoop leadership;
+    private volatile LeadershipLoop leadership;
     private final AtomicInteger exit = new AtomicInteger(Exit.GOOD);
 
-    Serving(Configuration configuration, Clock clock, Streams streams) {
+    Serving(Path file, Configuration configuration, Clock clock, Streams streams) {
+        this.file = file;
+        this.clock = clock;
         this.configuration = configuration;
         this.streams = streams;
-        this.leadership = new LeadershipLoop(
-                configuration, Wiring.of(configuration, clock), clock, () -> LOG.info("{}", ready()));
+        this.leadership = loop(configuration, clock);
+    }
+
+    private LeadershipLoop loop(Configuration read, Clock time) {
+        return new LeadershipLoop(read, Wiring.of(read, time), time, () -> LOG.info("{}", ready()));
     }
 
     /// Returns only when the bot could not start, or its disk failed; any other that runs ends with the process.
@@ -50,14 +65,56 @@ final class Serving {
     private void serveUnlessStopped() throws CannotListen, InterruptedException {
         var hook = new Thread(this::stop, "stop");
         Runtime.getRuntime().addShutdownHook(hook);
+        Hangup.calls(this::reload);
         try {
-            leadership.begin();
+            serve();
         } catch (CannotListen | InterruptedException | RuntimeException | Error e) {
             if (!leadership.isOver()) {
                 Runtime.getRuntime().removeShutdownHook(hook);
                 throw e;
             }
         }
+    }
+
+    private void serve() throws CannotListen, InterruptedException {
+        do {
+            try {
+                leadership.begin();
+            } catch (CannotListen | InterruptedException | RuntimeException e) {
+                if (!leadership.isOver()) {
+                    throw e;
+                }
+            }
+        } while (takeReloaded());
+    }
+
+    /// Runs are parked and taken up again as at a restart, so people and rules are checked anew. A file with a mistake
+    /// changes nothing.
+    private synchronized void reload() {
+        switch (ConfigurationFile.read(file)) {
+            case Loaded.Wrong<Configuration>(var lines) ->
+                lines.lines().forEach(line -> LOG.error("not reloaded: {}", line));
+            case Loaded.Read<Configuration>(var read)
+            when !read.store().equals(configuration.store()) ->
+                LOG.error("not reloaded: another store takes a restart");
+            case Loaded.Read<Configuration>(var read) -> {
+                LOG.info("reloading {}", file);
+                reloaded = Optional.of(read);
+                leadership.handOver();
+                serving.interrupt();
+            }
+        }
+    }
+
+    private synchronized boolean takeReloaded() {
+        if (reloaded.isEmpty() || stopping) {
+            return false;
+        }
+        var _ = Thread.interrupted();
+        configuration = reloaded.get();
+        reloaded = Optional.empty();
+        leadership = loop(configuration, clock);
+        return true;
     }
 
     private String ready() {
@@ -76,6 +133,7 @@ final class Serving {
     /// Runs when a signal came, or the bot ends by itself. Java would report the signal as a failure (143); stopping on
     /// request is none.
     private void stop() {
+        stopping = true;
         endInTime();
         Runtime.getRuntime().halt(exit.get());
     }

@@ -1,8 +1,10 @@
 package dev.quorate.deploy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.deploy.setup.Dialog;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
 
 /// Where the program prints: results to `out`, complaints to `err`. Each method answers the exit code that
 /// goes with it.
@@ -26,5 +28,26 @@ record Streams(PrintStream out, PrintStream err) {
     int failed(String line) {
         err.println("quorate: " + line);
         return Exit.BAD;
+    }
+
+    Waiting waiting(String what) {
+        return new Waiting(err, what);
+    }
+
+    /// Java 25 answers null without a terminal, as it did before 22.
+    static boolean isTerminal() {
+        return Optional.ofNullable(System.console())
+                .map(java.io.Console::isTerminal)
+                .orElse(false);
+    }
+
+    static boolean hasColor() {
+        return isTerminal()
+                && System.getenv().getOrDefault("NO_COLOR", "").isEmpty()
+                && !"dumb".equals(System.getenv("TERM"));
+    }
+
+    Dialog dialog() {
+        return new Dialog(out, Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal));
     }
 }

@@ -40,7 +40,9 @@ record UpgradeChecking(Call.CheckUpgrade call, Clock clock, Streams streams) {
         var exit = Exit.GOOD;
         for (var watch : watches) {
             // The first look of a process waits for classes and handshakes, which must not pass for a silent member.
-            new ClusterLook(clock, Checking.LOOK).at(watch);
+            try (var _ = streams.waiting("looking")) {
+                new ClusterLook(clock, Checking.LOOK).at(watch);
+            }
             var seen = new UpgradeLook(new Engine.Watched(watch.inventory(), watch.etcd(), watch.hosts()), clock)
                     .at(call.to(), streams.err()::println);
             var now = clock.now();

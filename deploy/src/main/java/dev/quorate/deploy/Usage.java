@@ -1,7 +1,10 @@
 package dev.quorate.deploy;
 
+import dev.quorate.runbooks.provision.HostForm;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -16,40 +19,152 @@ final class Usage {
             "Exit codes: 0 done or healthy; 1 refused, denied, failed, unhealthy; 2 wrong usage or configuration;",
             "3 timed out waiting; 4 stopped and needs a person.");
 
+    static final String WELCOME = """
+        quorate: a command is missing. Quorate repairs etcd from a chat, with the approval of a second person.
+          quorate rehearse   watch a repair on a cluster in memory
+          quorate init       write the configuration for your own cluster
+          quorate health     look at it
+        `quorate help` shows all commands.\
+        """;
+
+    /// Each command's help shows those that begin with it.
+    private static final List<String> EXAMPLES = List.of(
+            "rehearse",
+            "init 10.0.1.1:2379",
+            "init --certs /etc/kubernetes/pki/etcd",
+            "init --inventory hosts.ini --people alice,bob,carol",
+            "health",
+            "health --endpoints 10.0.1.1:2379 --watch",
+            "serve --config quorate.yaml",
+            "chat",
+            "chat -c 'replace member 10.0.1.2 because its disk died'",
+            "check",
+            "check etcd.service etcd.env",
+            "check upgrade 3.6",
+            "render prod node4 10.0.1.4 --form kubeadm",
+            "record list --since 7d --limit 20",
+            "record show 7f3a91c2",
+            "record export 7f3a91c2 --format html > incident.html",
+            "record verify",
+            "completion bash",
+            "manual | man -l -",
+            "version",
+            "help record list");
+
     private static final int WIDTH = 110;
 
     private Usage() {}
 
     static CommandSpec all() {
         var all = command("quorate", "Replaces failed etcd members from a chat, with the approval of a second person.")
-                .addSubcommand("serve", serve())
+                .addOption(OptionSpec.builder("-V", "--version")
+                        .versionHelp(true)
+                        .description("Prints the version.")
+                        .build())
                 .addSubcommand("rehearse", rehearse())
+                .addSubcommand("init", init())
+                .addSubcommand("health", health())
+                .addSubcommand("serve", serve())
                 .addSubcommand("check", check())
                 .addSubcommand("render", render())
                 .addSubcommand("chat", chat())
                 .addSubcommand("record", records())
                 .addSubcommand("version", command("version", "Prints the version, the build and the Java it runs on."))
+                .addSubcommand(
+                        "completion",
+                        command("completion", "Prints completion for a shell.")
+                                .addPositional(word(0, "SHELL", "bash, zsh or fish.")))
+                .addSubcommand("manual", command("manual", "Prints the man page."))
                 .addSubcommand("help", help());
-        all.usageMessage().footer(EXIT_CODES.toArray(String[]::new));
+        tree(all).forEach(command -> command.usageMessage().footer(footer(command)));
         return all;
     }
 
+    static Stream<CommandSpec> tree(CommandSpec command) {
+        return Stream.concat(
+                Stream.of(command),
+                command.subcommands().values().stream().flatMap(below -> tree(below.getCommandSpec())));
+    }
+
+    private static String[] footer(CommandSpec command) {
+        var lines = new ArrayList<>(List.of("Examples:"));
+        EXAMPLES.stream()
+                .map("  quorate "::concat)
+                .filter(line -> line.startsWith("  " + command.qualifiedName(" ")))
+                .limit(6)
+                .forEach(lines::add);
+        if (command.parent() == null) {
+            lines.addAll(EXIT_CODES);
+        }
+        return lines.toArray(String[]::new);
+    }
+
+    private static CommandSpec init() {
+        return reaching(command(
+                        "init", "Asks your cluster about itself and writes the configuration. Changes no host."))
+                .addOption(file("--config", "Where to write: " + CONFIG + " for root, else quorate.yaml."))
+                .addOption(text("--name", "NAME", "What people call the cluster; main if it is left out."))
+                .addOption(text("--people", "LOGINS", "Who may ask and approve, with commas between."))
+                .addOption(text("--ssh-user", "USER", "The login on the hosts; from ~/.ssh/config if it is left out."))
+                .addOption(text("--trust", "FINGERPRINTS", "The host keys to pin, as SHA256:..., with commas between."))
+                .addOption(flag("--no-ssh", "Use etcd's API alone."))
+                .addPositional(optional("ENDPOINT", "One member; the others are found from it."));
+    }
+
+    private static CommandSpec health() {
+        return reaching(command("health", "Says who is healthy and who is not. Needs no bot and no configuration."))
+                .addOption(config())
+                .addOption(json())
+                .addOption(flag("--watch", "Look every 2 s, and print what has changed."))
+                .addPositional(optional("CLUSTER", "One of the configuration; all if it is left out."));
+    }
+
+    private static CommandSpec reaching(CommandSpec command) {
+        return command.addOption(
+                        text("--endpoints", "URLS", "With commas between; else ETCDCTL_ENDPOINTS, or this machine."))
+                .addOption(file("--inventory", "An Ansible inventory with a group whose name has etcd in it."))
+                .addOption(file("--certs", "A folder of kubeadm's certificates, such as /etc/kubernetes/pki/etcd."))
+                .addOption(file("--cacert", "The authority of etcd's certificates; else ETCDCTL_CACERT."))
+                .addOption(file("--cert", "A client's certificate; else ETCDCTL_CERT."))
+                .addOption(file("--key", "Its key; else ETCDCTL_KEY."))
+                .addOption(text("--user", "USER", "A user of etcd with the role root; else ETCDCTL_USER."))
+                .addOption(file("--password-file", "That user's password; else ETCDCTL_PASSWORD."));
+    }
+
+    private static OptionSpec file(String name, String description) {
+        return typed(name, "FILE", Path.class, description);
+    }
+
+    private static OptionSpec typed(String name, String label, Class<?> type, String description) {
+        return OptionSpec.builder(name)
+                .paramLabel(label)
+                .type(type)
+                .description(description)
+                .build();
+    }
+
+    private static PositionalParamSpec optional(String label, String description) {
+        return PositionalParamSpec.builder()
+                .paramLabel(label)
+                .index("0")
+                .arity("0..1")
+                .type(String.class)
+                .description(description)
+                .build();
+    }
+
     private static CommandSpec serve() {
-        return command("serve", "Runs the bot in the foreground. SIGTERM finishes or parks the step that runs.")
+        return command("serve", "Runs the bot in the foreground. SIGTERM parks the step that runs; SIGHUP reloads.")
                 .addOption(config());
     }
 
     private static CommandSpec rehearse() {
-        return command(
-                        "rehearse",
-                        "Runs the bot on a cluster that exists in memory only, with a failed member on 10.0.1.2.")
+        return command("rehearse", "Plays a repair on a cluster that exists in memory only, and leaves its record.")
                 .addOption(OptionSpec.builder("--socket")
                         .paramLabel("FILE")
                         .type(String.class)
-                        .required(true)
-                        .description(
-                                "Where to make the socket for `quorate chat`; the room is ops, the people are alice,"
-                                        + " bob and carol.")
+                        .description("Play it yourself: the socket for `quorate chat`; the room is ops, the people are"
+                                + " alice, bob and carol.")
                         .build());
     }
 
@@ -61,6 +176,7 @@ final class Usage {
                         "",
                         "check upgrade VERSION [CLUSTER] says instead whether an upgrade of etcd will work, as in"
                                 + " `check upgrade 3.6`. Exits 1 if something is to be done first.")
+                .addOption(flag("--syntax", "Only read the configuration; dial nothing."))
                 .addOption(config())
                 .addOption(json())
                 .addPositional(PositionalParamSpec.builder()
@@ -75,6 +191,11 @@ final class Usage {
 
     private static CommandSpec render() {
         return command("render", "Prints the files with which a new host joins a cluster. Changes nothing.")
+                .addOption(typed(
+                        "--form",
+                        "FORM",
+                        HostForm.class,
+                        "env, unit, config, quadlet, docker or kubeadm; else those of Container Linux."))
                 .addOption(config())
                 .addOption(json())
                 .addPositional(word(0, "CLUSTER", "As the configuration calls it."))
@@ -111,6 +232,9 @@ final class Usage {
                 .addOption(json())
                 .addPositional(word(0, "RUN", "The run's id, or the first characters of its plan's digest."));
         var list = command("list", "Prints all runs, the newest first.")
+                .addOption(text("--since", "TIME", "Such as 12h, 7d or 2026-12-01."))
+                .addOption(text("--cluster", "CLUSTER", "Only its runs."))
+                .addOption(typed("--limit", "N", Integer.class, "Only the newest N."))
                 .addOption(config())
                 .addOption(json());
         return command("record", "Reads the durable record, also while the bot runs.")
@@ -172,11 +296,7 @@ final class Usage {
     }
 
     private static OptionSpec config() {
-        return OptionSpec.builder("--config")
-                .paramLabel("FILE")
-                .type(Path.class)
-                .description("The configuration; " + CONFIG + " if it is left out.")
-                .build();
+        return file("--config", "The configuration; " + CONFIG + " if it is left out.");
     }
 
     private static OptionSpec json() {
@@ -202,10 +322,6 @@ final class Usage {
     }
 
     private static OptionSpec text(String name, String label, String description) {
-        return OptionSpec.builder(name)
-                .paramLabel(label)
-                .type(String.class)
-                .description(description)
-                .build();
+        return typed(name, label, String.class, description);
     }
 }

@@ -11,6 +11,8 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.etcd.EtcdAccess;
 import dev.quorate.etcd.EtcdByGeneration;
+import dev.quorate.etcd.EventLoops;
+import dev.quorate.host.IdleLinks;
 import dev.quorate.host.SshHosts;
 import dev.quorate.host.SshSettings;
 import java.io.IOException;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /// Makes the ways into one cluster from what the configuration says of it. Opens nothing yet. `folder` is the
 /// bot's own, where snapshots are saved; whatever etcd and hosts say goes through `redaction`.
-record Wiring(Path folder, Clock clock, Redaction redaction) implements Access {
+record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops loops, IdleLinks idle) implements Access {
     private static final Logger LOG = LoggerFactory.getLogger(Wiring.class);
 
     /// With a redaction that knows our own secrets, also in our log.
@@ -32,7 +34,12 @@ record Wiring(Path folder, Clock clock, Redaction redaction) implements Access {
         var redaction = new Redaction();
         redaction.learn(OwnSecrets.of(configuration));
         HiddenInLog.by(redaction);
-        return new Wiring(configuration.store().folder(), clock, redaction);
+        return new Wiring(configuration.store().folder(), clock, redaction, new EventLoops(), new IdleLinks(clock));
+    }
+
+    @Override
+    public void closeIdle() {
+        idle.trim();
     }
 
     @Override
@@ -49,7 +56,8 @@ record Wiring(Path folder, Clock clock, Redaction redaction) implements Access {
         var access = new EtcdAccess(
                 cluster.tls().map(Wiring::tls),
                 cluster.auth().map(this::login),
-                folder.resolve("snapshots").resolve(cluster.inventory().name().value()));
+                folder.resolve("snapshots").resolve(cluster.inventory().name().value()),
+                loops);
         return new EtcdByGeneration(access, clock);
     }
 
@@ -65,7 +73,8 @@ record Wiring(Path folder, Clock clock, Redaction redaction) implements Access {
         return new SshHosts(
                 new SshSettings(ssh.user(), ssh.key().path(), ssh.knownHosts(), ssh.port(), others, clientPorts),
                 clock,
-                redaction);
+                redaction,
+                idle);
     }
 
     private static SshSettings.Login login(Ssh ssh) {

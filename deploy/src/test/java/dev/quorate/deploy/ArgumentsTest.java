@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.upgrade.Release;
+import dev.quorate.deploy.record.RunList;
 import dev.quorate.runbooks.provision.NewHost;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,8 +30,10 @@ final class ArgumentsTest {
         assertThat(parse("check --config q.yaml a.conf b.yaml"))
                 .isEqualTo(new Call.Check(Optional.of(FILE), List.of(Path.of("a.conf"), Path.of("b.yaml")), false));
         assertThat(parse("render --config q.yaml prod-eu node4 10.0.1.4 --json"))
-                .isEqualTo(new Call.Render(FILE, "prod-eu", new NewHost("node4", new Address("10.0.1.4")), true));
-        assertThat(parse("record list --config q.yaml")).isEqualTo(new Call.RecordList(FILE, false));
+                .isEqualTo(new Call.Render(
+                        FILE, "prod-eu", new NewHost("node4", new Address("10.0.1.4")), true, Optional.empty()));
+        assertThat(parse("record list --config q.yaml"))
+                .isEqualTo(new Call.RecordList(FILE, false, RunList.Filter.ALL));
         assertThat(parse("record show 7f3a --json --config q.yaml")).isEqualTo(new Call.RecordShow(FILE, "7f3a", true));
         assertThat(parse("version")).isEqualTo(new Call.Version());
     }

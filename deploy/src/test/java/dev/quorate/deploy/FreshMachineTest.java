@@ -25,7 +25,7 @@ final class FreshMachineTest {
     void a_checkout_with_a_build() throws IOException {
         Files.createDirectories(temporary.resolve("deploy/target/lib"));
         Files.createDirectories(temporary.resolve("bin"));
-        for (var name : new String[] {"demo", "test", "prepare.bash", "etcd-binary"}) {
+        for (var name : new String[] {"demo", "test", "prepare.bash", "java.bash", "download.bash", "etcd-binary"}) {
             Files.copy(scripts.resolve(name), temporary.resolve("deploy").resolve(name));
         }
         Files.createFile(temporary.resolve("deploy/target/lib/deploy-0.1.0.jar"));

@@ -7,10 +7,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -20,16 +17,18 @@ import java.util.concurrent.TimeUnit;
 /// could be the stale one after an outage, with a back-off of its own; a new one costs about a millisecond
 /// and never is.
 final class Dialer implements AutoCloseable {
-    private static final int LOOPS = 2;
+
     private static final long QUIET_MILLIS = 250;
     private static final long LONGEST_MILLIS = 2000;
 
     private final Trust trust;
     private final ExecutorService lanes;
-    private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
-            LOOPS, new DefaultThreadFactory("etcd-wire", true), NioIoHandler.newFactory());
+    private final EventLoops shared;
+    private final EventLoopGroup loops;
 
-    Dialer(Trust trust, ExecutorService lanes) {
+    Dialer(Trust trust, ExecutorService lanes, EventLoops shared) {
+        this.shared = shared;
+        this.loops = shared.take();
         this.trust = trust;
         this.lanes = lanes;
     }
@@ -80,7 +79,7 @@ final class Dialer implements AutoCloseable {
 
     @Override
     public void close() {
-        end(loops);
+        shared.giveBack();
     }
 
     /// Does not wait for the last connections to close; gRPC complains loudly when its loop is gone before them.

@@ -29,7 +29,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     GrpcEtcd(EtcdAccess access, Clock clock) {
         lanes = new Lanes("etcd-", clock);
-        dialer = new Dialer(new Trust(access.tls()), lanes.threads());
+        dialer = new Dialer(new Trust(access.tls()), lanes.threads(), access.loops());
         shelf = new SnapshotShelf(access.snapshotDirectory());
         var logins = new Logins(access.login());
         look = new Look(dialer, logins);

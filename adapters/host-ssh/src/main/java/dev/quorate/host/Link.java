@@ -29,7 +29,10 @@ final class Link implements AutoCloseable {
     private final AtomicReference<@Nullable SSHClient> client = new AtomicReference<>();
     private volatile boolean closed;
 
-    Link(Address host, Dialer dialer) {
+    private final IdleLinks idle;
+
+    Link(Address host, Dialer dialer, IdleLinks idle) {
+        this.idle = idle;
         this.host = host;
         this.dialer = dialer;
     }
@@ -76,6 +79,14 @@ final class Link implements AutoCloseable {
 
     void leave() {
         channels.release();
+        idle.used(this);
+    }
+
+    void hangUpIfIdle() {
+        if (channels.tryAcquire(MOST_CHANNELS)) {
+            drop(client.get());
+            channels.release(MOST_CHANNELS);
+        }
     }
 
     /// Nothing has been sent when this fails, so a stale connection is replaced and the channel asked for

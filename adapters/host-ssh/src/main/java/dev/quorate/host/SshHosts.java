@@ -22,6 +22,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     private final Dialer dialer;
     private final Redaction redaction;
     private final Look look;
+    private final IdleLinks idle;
 
     private final Map<Address, Link> links = new ConcurrentHashMap<>();
 
@@ -36,6 +37,11 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     /// - `redaction`: which whatever a host says goes through
     public SshHosts(SshSettings settings, Clock clock, Redaction redaction) {
+        this(settings, clock, redaction, new IdleLinks(clock));
+    }
+
+    public SshHosts(SshSettings settings, Clock clock, Redaction redaction, IdleLinks idle) {
+        this.idle = idle;
         this.clock = clock;
         this.redaction = redaction;
         this.dialer = new Dialer(settings, clock);
@@ -101,10 +107,10 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     private Link link(Address host) {
-        return links.computeIfAbsent(host, address -> new Link(address, dialer));
+        return links.computeIfAbsent(host, address -> new Link(address, dialer, idle));
     }
 
     private Link linkForData(Address host) {
-        return linksForData.computeIfAbsent(host, address -> new Link(address, dialer));
+        return linksForData.computeIfAbsent(host, address -> new Link(address, dialer, idle));
     }
 }

@@ -2,4 +2,9 @@
 # Changes nothing, and prints nothing of it.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 set -u
-[ ! -f "$1/member/snap/db" ] || cat -- "$1/member/snap/db" >/dev/null
+database=$1/member/snap/db
+[ -f "$database" ] || exit 0
+# Each part twice: where memory is short, Linux drops first what was read only once.
+for at in $(seq 0 64 $(($(stat -L -c %s -- "$database") >> 20))); do
+  for _ in 1 2; do dd if="$database" of=/dev/null bs=1M skip="$at" count=64 status=none; done
+done

@@ -129,6 +129,11 @@ public final class PostgresqlJournal implements SqlJournal {
     }
 
     @Override
+    public List<RunHeading> headings() {
+        return tables.headings();
+    }
+
+    @Override
     public List<Sealed> sealed(RunId run) {
         return tables.sealed(run);
     }

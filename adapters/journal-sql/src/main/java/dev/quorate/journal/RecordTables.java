@@ -178,6 +178,10 @@ final class RecordTables implements Journal {
         return door.asked(() -> runs.planned(digest));
     }
 
+    List<RunHeading> headings() {
+        return door.asked(() -> runs.headings());
+    }
+
     List<Sealed> sealed(RunId run) {
         return door.asked(() -> seals.of(run.value()));
     }

@@ -188,4 +188,10 @@ final class RunTables {
         return database.withHandle(handle ->
                 handle.createQuery(query).mapTo(String.class).map(RunId::new).list());
     }
+
+    List<RunHeading> headings() {
+        return database.withHandle(handle -> handle.createQuery(RunHeading.QUERY)
+                .map((row, _) -> RunHeading.of(row))
+                .list());
+    }
 }

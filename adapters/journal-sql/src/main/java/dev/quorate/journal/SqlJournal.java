@@ -36,6 +36,9 @@ public sealed interface SqlJournal extends Journal, AutoCloseable permits Sqlite
     /// The runs whose plan's digest begins with this, newest first; also those that cannot be read.
     List<RunId> planned(String digest);
 
+    /// Of all runs, newest first.
+    List<RunHeading> headings();
+
     /// The events of a run as they are stored.
     List<Sealed> sealed(RunId run);
 

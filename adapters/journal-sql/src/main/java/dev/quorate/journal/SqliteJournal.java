@@ -159,6 +159,11 @@ public final class SqliteJournal implements SqlJournal {
     }
 
     @Override
+    public List<RunHeading> headings() {
+        return tables.headings();
+    }
+
+    @Override
     public List<Sealed> sealed(RunId run) {
         return tables.sealed(run);
     }

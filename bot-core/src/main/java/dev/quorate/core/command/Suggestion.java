@@ -3,11 +3,18 @@ package dev.quorate.core.command;
 import dev.quorate.core.plan.Phrase;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// The command that somebody probably meant.
-final class Suggestion {
+public final class Suggestion {
     private Suggestion() {}
+
+    /// The nearest of these words, if one is near.
+    public static Optional<String> among(String typed, List<String> words) {
+        return closest(
+                typed.toLowerCase(Locale.ROOT), words.stream().map(Phrase::of).toList());
+    }
 
     /// The usage of the nearest command, if one is near: at most a third of its letters have to change.
     static Optional<String> closest(String typed, List<Phrase> phrases) {

@@ -43,7 +43,7 @@ final class Answers {
         this.notifier = notifier;
         this.people = people;
         this.clock = clock;
-        this.healthLooks = new HealthLooks(new FurthestSeen(sightings, ledger), clock);
+        this.healthLooks = new HealthLooks(new FurthestSeen(sightings, ledger)::in, clock);
     }
 
     void answer(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
@@ -167,10 +167,10 @@ final class Answers {
 
     /// Drop-ins and settings of repairs that are still there, whoever left them: the hosts know best. A run
     /// that is under way has its own there.
-    private List<String> obligations(List<RunQueue> here) throws InterruptedException {
+    private synchronized List<String> obligations(List<RunQueue> here) throws InterruptedException {
         var free = here.stream().filter(queue -> queue.taken().isEmpty()).toList();
-        return Observer.lookAtAll(free, clock).stream()
-                .flatMap(seen -> HealthText.leftovers(seen).stream())
+        return Observer.lookAtAll(free, clock, HealthText::leftovers).stream()
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -181,14 +181,12 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Looks at every cluster once, so that the first ask is not the one that waits for classes, handshakes
     /// and logins; one sentence each for the log. The first word about open runs comes after it.
     public List<String> warmUp() throws InterruptedException {
-        return Observer.lookAtAll(rooms.queues(), clock).stream()
-                .map(HealthText::headline)
-                .toList();
+        return Observer.lookAtAll(rooms.queues(), clock, HealthText::headline);
     }
 
-    /// One look at every endpoint of every cluster, which nobody is told of.
+    /// One look at every endpoint of the first cluster, which nobody is told of.
     public void lookAtEndpoints() throws InterruptedException {
-        for (var queue : rooms.queues()) {
+        for (var queue : rooms.queues().stream().limit(1).toList()) {
             new Observer(queue.cluster(), clock).lookAtEndpoints();
         }
     }
@@ -205,7 +203,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
 
     @Override
     public void hear(Incoming incoming) {
-        switch (throttle.hears(incoming)) {
+        switch (throttle.hears(incoming, notifier.isLive(incoming.place()))) {
             case Throttle.No(var word) -> word.ifPresent(refusal -> slowDown(incoming, refusal));
             case Throttle.Yes _ when deliveries.isNew(incoming) -> threads.execute(() -> answer(incoming));
             case Throttle.Yes _ -> {}

@@ -15,30 +15,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// The looks behind `health`. They compare the hashes of the members' data only where no client notices it: a small
 /// database, and not again within a minute in which the members stay the same.
-final class HealthLooks {
+public final class HealthLooks {
     /// With more in use a hash holds up the writes of its member for longer than a slow disk does (HashCostTest).
     private static final long MOST_BYTES = 64L << 20;
 
     private static final Duration AGAIN = Duration.ofMinutes(1);
 
-    private final FurthestSeen furthest;
+    private final UnaryOperator<ClusterState> furthest;
     private final Clock clock;
     private final Map<ClusterName, Known> known = new ConcurrentHashMap<>();
 
     /// Hashes that were equal, and when they were asked for.
     private record Known(Map<MemberId, DataHash> hashes, Duration at) {}
 
-    HealthLooks(FurthestSeen furthest, Clock clock) {
+    /// `furthest` adds how far earlier looks saw the data go.
+    public HealthLooks(UnaryOperator<ClusterState> furthest, Clock clock) {
         this.furthest = furthest;
         this.clock = clock;
     }
 
-    ClusterState at(Engine.Watched cluster) throws InterruptedException {
-        var seen = furthest.in(new StoredData(cluster).in(new Observer(cluster, clock).look(List.of())));
+    public ClusterState at(Engine.Watched cluster) throws InterruptedException {
+        var seen = furthest.apply(new StoredData(cluster).in(new Observer(cluster, clock).look(List.of())));
         return seen.health() instanceof ClusterHealth.Clear health ? compared(cluster, seen, health) : seen;
     }
 

@@ -44,6 +44,11 @@ final class Notifier {
         return chats.get(place.chat()) instanceof ChatPort.Shared;
     }
 
+    /// Whether a script may be waiting there for its answer.
+    boolean isLive(Place place) {
+        return chats.get(place.chat()) instanceof ChatPort.Live;
+    }
+
     /// Whether a chat of ours has this place.
     boolean serves(Place place) {
         return chats.containsKey(place.chat());

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 
 /// Looks at a cluster: all endpoints and all hosts at once, each with its own deadline. A look that
 /// contradicts itself is taken again before it is believed, because endpoints may differ for a moment while
@@ -36,15 +37,10 @@ final class Observer {
         this.clock = clock;
     }
 
-    /// One look at each of these clusters, side by side: one that does not answer takes its 20 s.
-    static List<ClusterState> lookAtAll(Collection<RunQueue> queues, Clock clock) throws InterruptedException {
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var looks = new ArrayList<Future<ClusterState>>();
-            for (var queue : queues) {
-                looks.add(threads.submit(() -> new Observer(queue.cluster(), clock).look(List.of())));
-            }
-            return all(looks);
-        }
+    /// What `words` makes of one look at each of these clusters.
+    static <T> List<T> lookAtAll(Collection<RunQueue> queues, Clock clock, Function<ClusterState, T> words)
+            throws InterruptedException {
+        return Paced.each(queues, queue -> words.apply(new Observer(queue.cluster(), clock).look(List.of())));
     }
 
     ClusterState look(List<HostFocus> focus) throws InterruptedException {
@@ -144,7 +140,7 @@ final class Observer {
         return threads.submit(visit);
     }
 
-    private static <T> List<T> all(List<Future<T>> views) throws InterruptedException {
+    static <T> List<T> all(List<Future<T>> views) throws InterruptedException {
         var seen = new ArrayList<T>();
         for (var view : views) {
             try {

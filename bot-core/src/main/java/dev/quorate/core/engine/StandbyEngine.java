@@ -46,7 +46,7 @@ public final class StandbyEngine implements MessageHandler {
 
     @Override
     public void hear(Incoming incoming) {
-        switch (throttle.hears(incoming)) {
+        switch (throttle.hears(incoming, true)) {
             case Throttle.No(var word) -> word.ifPresent(refusal -> refuse(incoming, refusal));
             case Throttle.Yes _ when leader.get().isPresent() -> keep(incoming);
             case Throttle.Yes _ when Counts.of(grammar, incoming) == Counts.ALWAYS -> keepForTheNext(incoming);

@@ -26,7 +26,7 @@ public final class StandbyHandler implements MessageHandler {
     /// Throws JournalException if it cannot be kept: the chat delivers it again then.
     @Override
     public void hear(Incoming incoming) {
-        switch (throttle.hears(incoming)) {
+        switch (throttle.hears(incoming, false)) {
             case Throttle.No(var word) ->
                 word.ifPresent(_ -> LOG.warn("{} says too much at once; not all of it is kept", incoming.account()));
             case Throttle.Yes _

@@ -47,13 +47,15 @@ final class Throttle {
         this.clock = clock;
     }
 
-    Heard hears(Incoming incoming) {
+    /// `waits`: whoever said it must be told each time.
+    Heard hears(Incoming incoming, boolean waits) {
         var account = incoming.account();
         return hears(
-                people.whois(account).map(person -> "person " + person.name()).orElseGet(() -> "account " + account));
+                people.whois(account).map(person -> "person " + person.name()).orElseGet(() -> "account " + account),
+                waits);
     }
 
-    private synchronized Heard hears(String who) {
+    private synchronized Heard hears(String who, boolean waits) {
         var now = clock.elapsed();
         var before = used.getOrDefault(who, new Used(now, Optional.empty()));
         var free = (before.free().compareTo(now) > 0 ? before.free() : now).plus(rateLimit.each());
@@ -61,9 +63,10 @@ final class Throttle {
             used.put(who, new Used(free, before.told()));
             return new Yes();
         }
-        if (before.told()
-                .filter(at -> now.minus(BETWEEN_WORDS).compareTo(at) < 0)
-                .isPresent()) {
+        if (!waits
+                && before.told()
+                        .filter(at -> now.minus(BETWEEN_WORDS).compareTo(at) < 0)
+                        .isPresent()) {
             return new No(Optional.empty());
         }
         used.put(who, new Used(before.free(), Optional.of(now)));

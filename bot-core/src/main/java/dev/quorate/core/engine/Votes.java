@@ -117,6 +117,11 @@ final class Votes {
             } else {
                 ledger.append(
                         progress.run(), new RunEvent.Closed(RunState.DENIED, person.name() + " withdrew the plan."));
+                if (!progress.places().contains(incoming.place())) {
+                    notifier.tell(
+                            incoming.place(),
+                            new Notice.Answered("Plan " + progress.digest() + " is withdrawn.", Notice.Audience.ASKER));
+                }
             }
         });
     }

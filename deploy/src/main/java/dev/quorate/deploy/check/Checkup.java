@@ -3,6 +3,7 @@ package dev.quorate.deploy.check;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.engine.Paced;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.Configuration;
 import java.time.Duration;
@@ -15,10 +16,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tries everything at once and says what came of it, in the order of the file. Every look has a deadline,
+/// Tries everything and says what came of it, in the order of the file. Every look has a deadline,
 /// and the checkup does not trust the ports to keep it.
 public final class Checkup {
     private static final Logger LOG = LoggerFactory.getLogger(Checkup.class);
@@ -41,38 +44,42 @@ public final class Checkup {
     private record Part(String name, Future<List<Finding>> running) {}
 
     public List<Finding> findings() throws InterruptedException {
+        return findings(_ -> {});
+    }
+
+    /// `progress` hears how many clusters are done.
+    public List<Finding> findings(IntConsumer progress) throws InterruptedException {
         var lanes = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            var parts = begin(lanes);
-            var end = System.nanoTime() + deadline.plus(GRACE).toNanos();
-            var findings = new ArrayList<Finding>();
-            for (var part : parts) {
-                findings.addAll(awaited(part, Duration.ofNanos(Math.max(0, end - System.nanoTime()))));
-            }
+            var chats = new ArrayList<>(List.of(new Part("chats", lanes.submit(() -> ChatFindings.of(configuration)))));
+            configuration
+                    .chats()
+                    .services()
+                    .forEach(service -> chats.add(new Part(
+                            service.name(), lanes.submit(() -> ServiceFindings.of(configuration, service, clock)))));
+            var findings =
+                    awaited(List.of(new Part("store", lanes.submit(() -> StoreFindings.of(configuration.store())))));
+            findings.addAll(PolicyFindings.of(configuration));
+            var done = new AtomicInteger();
+            Paced.each(watches, watch -> {
+                        var found = awaited(begin(lanes, watch));
+                        progress.accept(done.incrementAndGet());
+                        return found;
+                    })
+                    .forEach(findings::addAll);
+            findings.addAll(awaited(chats));
             return findings;
         } finally {
             lanes.shutdownNow();
         }
     }
 
-    /// Everything is under way when this returns.
-    private List<Part> begin(ExecutorService lanes) {
+    private List<Part> begin(ExecutorService lanes, Watch watch) {
         var parts = new ArrayList<Part>();
-        parts.add(new Part("store", lanes.submit(() -> StoreFindings.of(configuration.store()))));
-        parts.add(new Part("policy", lanes.submit(() -> PolicyFindings.of(configuration))));
-        for (var watch : watches) {
-            var inventory = watch.inventory();
-            parts.add(new Part("endpoints of " + inventory.name(), lanes.submit(() -> endpoints(lanes, watch))));
-            inventory
-                    .hosts()
-                    .forEach(host -> parts.add(new Part("host " + host, lanes.submit(() -> host(watch, host)))));
-        }
-        parts.add(new Part("chats", lanes.submit(() -> ChatFindings.of(configuration))));
-        configuration
-                .chats()
-                .services()
-                .forEach(service -> parts.add(new Part(
-                        service.name(), lanes.submit(() -> ServiceFindings.of(configuration, service, clock)))));
+        parts.add(new Part("endpoints of " + watch.inventory().name(), lanes.submit(() -> endpoints(lanes, watch))));
+        watch.inventory()
+                .hosts()
+                .forEach(host -> parts.add(new Part("host " + host, lanes.submit(() -> host(watch, host)))));
         return parts;
     }
 
@@ -92,6 +99,15 @@ public final class Checkup {
     private List<Finding> host(Watch watch, Address host) {
         var view = watch.hosts().look(host, Optional.empty(), deadline);
         return new HostFindings(watch.inventory().name()).of(view);
+    }
+
+    private List<Finding> awaited(List<Part> parts) throws InterruptedException {
+        var end = System.nanoTime() + deadline.plus(GRACE).toNanos();
+        var findings = new ArrayList<Finding>();
+        for (var part : parts) {
+            findings.addAll(awaited(part, Duration.ofNanos(Math.max(0, end - System.nanoTime()))));
+        }
+        return findings;
     }
 
     private List<Finding> awaited(Part part, Duration left) throws InterruptedException {

@@ -17,7 +17,7 @@ final class ChatsSection {
     static Chats read(Spot spot) {
         var section = spot.section(keys());
         if (section.values().isEmpty()) {
-            throw spot.wrong("no chat is here; write console: {socket: /run/quorate/chat.sock}");
+            throw section.lacks("no chat is here; write console: {socket: /run/quorate/chat.sock}");
         }
         return new Chats(
                 ChatKind.all().stream()

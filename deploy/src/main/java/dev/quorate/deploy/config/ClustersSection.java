@@ -10,6 +10,7 @@ import dev.quorate.deploy.config.ClusterSettings.Identity;
 import dev.quorate.deploy.config.ClusterSettings.Login;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.config.ClusterSettings.Tls;
+import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.Spot;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Reads `clusters`. An endpoint belongs to one cluster: under two names the same etcd would have two run queues,
 /// and two runs could walk on it at once.
@@ -32,22 +34,38 @@ final class ClustersSection {
     private static final String ENDPOINTS = "[\"http://10.0.1.1:2379\"]";
     private static final String SSH = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
 
-    private final RoomNames rooms;
+    /// What fits into the heap of the service; a larger heap takes more in proportion.
+    private static final int MOST_CLUSTERS = 200;
+
+    private static final int MOST_HOSTS = 600;
+    private static final double SERVICE_HEAP = 192 << 20;
+
+    private final Supplier<Chats> chats;
     private final Map<Url, String> takenBy = new HashMap<>();
 
-    private ClustersSection(RoomNames rooms) {
-        this.rooms = rooms;
+    private ClustersSection(Supplier<Chats> chats) {
+        this.chats = chats;
     }
 
-    static List<ClusterSettings> read(Spot spot, Chats chats) {
+    static List<ClusterSettings> read(Spot spot, Supplier<Chats> chats) {
         var section = spot.section("one key for each cluster");
         if (section.values().isEmpty()) {
             throw spot.wrong(
                     "no cluster is here; write a key for each, such as prod-eu, with endpoints, ssh and rooms");
         }
-        var reading = new ClustersSection(new RoomNames(chats));
+        var reading = new ClustersSection(chats);
         var clusters = new ArrayList<ClusterSettings>();
-        section.values().forEach((name, at) -> clusters.add(reading.cluster(name, at)));
+        Mistakes.each(section.values().entrySet(), one -> clusters.add(reading.cluster(one.getKey(), one.getValue())));
+        var heaps = Math.max(1, Math.round(Runtime.getRuntime().maxMemory() / SERVICE_HEAP));
+        if (clusters.size() > MOST_CLUSTERS * heaps
+                || clusters.stream()
+                                .mapToInt(cluster -> cluster.inventory().hosts().size())
+                                .sum()
+                        > MOST_HOSTS * heaps) {
+            throw spot.wrong("one bot takes " + MOST_CLUSTERS + " clusters and " + MOST_HOSTS
+                    + " hosts for each 192 MB of heap; run another bot, or set QUORATE_JAVA_OPTIONS=-Xmx"
+                    + 192 * (heaps + 1) + "m");
+        }
         return clusters;
     }
 
@@ -56,23 +74,29 @@ final class ClustersSection {
             throw spot.wrong("not a name of a cluster; write letters, digits, dot, dash, underscore");
         }
         var section = spot.section(KEYS);
-        var endpoints = endpoints(name, section.need("endpoints", ENDPOINTS));
-        var tls = tls(section, endpoints);
-        var auth = section.find("auth").map(ClustersSection::login);
-        var ssh = section.find("ssh")
+        var mistakes = new Mistakes();
+        var endpoints = mistakes.read(() -> endpoints(name, section.need("endpoints", ENDPOINTS)));
+        var tls = mistakes.read(() -> tls(section, endpoints.get()));
+        var auth = mistakes.read(() -> section.find("auth").map(ClustersSection::login));
+        var ssh = mistakes.read(() -> section.find("ssh")
                 .or(() -> section.find("hosts").map(_ -> section.need("ssh", SSH)))
-                .map(SshSection::read);
-        var hosts = ssh.map(login -> hosts(section.find("hosts"), login)).orElse(Map.of());
+                .map(SshSection::read));
+        var hosts = mistakes.read(() ->
+                ssh.get().map(login -> hosts(section.find("hosts"), login)).orElse(Map.of()));
+        var rooms = mistakes.read(() -> new RoomNames(chats.get()).read(section.need("rooms", "[\"console:ops\"]")));
+        var id = mistakes.read(() -> section.find("cluster-id").map(ClustersSection::id));
+        var manager = mistakes.read(() -> section.find("managed-by")
+                .map(ClustersSection::manager)
+                .orElseGet(() -> tls.get().filter(_ -> ssh.get().isEmpty()).flatMap(ClustersSection::signer)));
+        mistakes.refuse();
         var inventory = new Inventory(
                 new ClusterName(name),
-                endpoints,
-                hosts.keySet().stream().sorted().toList(),
-                rooms.read(section.need("rooms", "[\"console:ops\"]")),
-                section.find("cluster-id").map(ClustersSection::id),
-                section.find("managed-by")
-                        .map(ClustersSection::manager)
-                        .orElseGet(() -> tls.filter(_ -> ssh.isEmpty()).flatMap(ClustersSection::signer)));
-        return new ClusterSettings(inventory, tls, auth, ssh, hosts);
+                endpoints.get(),
+                hosts.get().keySet().stream().sorted().toList(),
+                rooms.get(),
+                id.get(),
+                manager.get());
+        return new ClusterSettings(inventory, tls.get(), auth.get(), ssh.get(), hosts.get());
     }
 
     private List<Url> endpoints(String cluster, Spot spot) {

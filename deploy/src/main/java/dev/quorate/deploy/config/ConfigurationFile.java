@@ -2,6 +2,7 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.deploy.yaml.Complaint;
+import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.Spot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,9 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Reads the operator's file. Bounded before anything is parsed: 256 KiB, and the levels that YamlText allows.
 public final class ConfigurationFile {
+    private static final int MOST_MISTAKES = 50;
     private static final int LARGEST = 256 * 1024;
     private static final List<String> KEYS = List.of(
             "store",
@@ -48,31 +51,44 @@ public final class ConfigurationFile {
 
     private static <T> Loaded<T> part(Path file, Function<Spot, T> reader) {
         try {
-            return new Loaded.Read<>(reader.apply(root(file)));
+            var mistakes = new Mistakes();
+            var value = mistakes.read(() -> reader.apply(Spot.root(file, text(file), mistakes)));
+            mistakes.refuse();
+            return new Loaded.Read<>(value.get());
         } catch (Complaint complaint) {
-            return new Loaded.Wrong<>(Escaped.line(String.valueOf(complaint.getMessage())));
+            return new Loaded.Wrong<>(complaint.lines().stream()
+                    .distinct()
+                    .limit(MOST_MISTAKES)
+                    .map(Escaped::line)
+                    .collect(Collectors.joining("\n")));
         }
     }
 
     private static Configuration configuration(Spot root) {
         var top = root.section(KEYS);
-        var store = StoreSection.read(top);
-        var people = PeopleSection.read(top.need("people", "{alice: {unix: alice, groups: [etcd-oncall]}}"));
-        var policy = new PolicySection(root, people).read(top.find("policy"));
-        var chats = ChatsSection.read(top.need("chats", CHATS));
-        var allowAs = chats.console().filter(Chats.Console::allowAs).isPresent();
-        var clusters = ClustersSection.read(top.need("clusters", "a section with one key for each cluster"), chats);
-        var witnesses = WitnessSection.read(top.find("witness"), chats);
-        return new Configuration(store, clusters, people.allowingAs(allowAs), policy, chats, witnesses);
-    }
-
-    private static Spot root(Path file) {
-        return Spot.root(file, text(file));
+        var mistakes = new Mistakes();
+        var store = mistakes.read(() -> StoreSection.read(top));
+        var people = mistakes.read(
+                () -> PeopleSection.read(top.need("people", "{alice: {unix: alice, groups: [etcd-oncall]}}")));
+        var policy = mistakes.read(() -> new PolicySection(root, people).read(top.find("policy")));
+        var chats = mistakes.read(() -> ChatsSection.read(top.need("chats", CHATS)));
+        var clusters = mistakes.read(
+                () -> ClustersSection.read(top.need("clusters", "a section with one key for each cluster"), chats));
+        var witnesses = mistakes.read(() -> WitnessSection.read(top.find("witness"), chats.get()));
+        mistakes.refuse();
+        var allowAs = chats.get().console().filter(Chats.Console::allowAs).isPresent();
+        return new Configuration(
+                store.get(),
+                clusters.get(),
+                people.get().allowingAs(allowAs),
+                policy.get(),
+                chats.get(),
+                witnesses.get());
     }
 
     private static String text(Path file) {
         if (Files.notExists(file)) {
-            throw new Complaint(file + ": there is no such file; name one with --config FILE");
+            throw new Complaint(file + ": there is no such file; name one with --config FILE, or run `quorate init`");
         }
         if (!Files.isReadable(file)) {
             throw new Complaint(file + ": is not readable for " + System.getProperty("user.name")

@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.chats.ChatKind.Ids;
+import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.Spot;
 import java.util.HashMap;
@@ -51,7 +52,7 @@ final class PeopleSection {
             throw people.wrong("nobody is here; write a key for each person, such as alice: " + EXAMPLE);
         }
         var reading = new PeopleSection();
-        section.values().forEach(reading::add);
+        Mistakes.each(section.values().entrySet(), one -> reading.add(one.getKey(), one.getValue()));
         return new ConfiguredPeople(reading.byName, reading.byAccount, false);
     }
 
@@ -62,9 +63,9 @@ final class PeopleSection {
         var section = spot.section(KEYS);
         var person = new Person(name, groups(section));
         byName.put(name, person);
-        ACCOUNTS.forEach(kind -> section.find(kind.chat()).ifPresent(account -> add(kind, account, person)));
+        Mistakes.each(ACCOUNTS, kind -> section.find(kind.chat()).ifPresent(account -> add(kind, account, person)));
         if (byAccount.values().stream().noneMatch(person::equals)) {
-            throw spot.wrong("has no account; write at least one of " + String.join(", ", CHATS));
+            throw section.lacks("has no account; write at least one of " + String.join(", ", CHATS));
         }
     }
 

@@ -3,14 +3,17 @@ package dev.quorate.deploy.config;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.Spot;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Reads `policy`: for each risk what its rule changes of the default. Every group must have somebody, and
 /// enough of them: a plan that nobody could ever approve is found out here and not at night.
@@ -21,9 +24,9 @@ final class PolicySection {
     private static final Duration LONGEST = Duration.ofHours(24);
 
     private final Spot root;
-    private final ConfiguredPeople people;
+    private final Supplier<ConfiguredPeople> people;
 
-    PolicySection(Spot root, ConfiguredPeople people) {
+    PolicySection(Spot root, Supplier<ConfiguredPeople> people) {
         this.root = root;
         this.people = people;
     }
@@ -34,11 +37,11 @@ final class PolicySection {
                 .map(Risk::word)
                 .toList()));
         var rules = new EnumMap<Risk, Rule>(Risk.class);
-        for (var risk : Risk.values()) {
+        Mistakes.each(List.of(Risk.values()), risk -> {
             if (risk != Risk.READ_ONLY) {
                 rules.put(risk, rule(risk, section.flatMap(found -> found.find(risk.word()))));
             }
-        }
+        });
         return new Policy(rules);
     }
 
@@ -68,7 +71,7 @@ final class PolicySection {
     }
 
     private static boolean reason(Spot spot) {
-        return switch (spot.text("required or optional")) {
+        return switch (spot.text("required or optional").toLowerCase(Locale.ROOT)) {
             case "required" -> true;
             case "optional" -> false;
             default -> throw spot.wrong("not known; write required or optional");
@@ -78,13 +81,13 @@ final class PolicySection {
     private void refuseEmptyGroups(Risk risk, Rule rule, Spot spot) {
         rule.from().stream()
                 .sorted()
-                .filter(group -> people.countIn(Set.of(group)) == 0)
+                .filter(group -> people.get().countIn(Set.of(group)) == 0)
                 .findFirst()
                 .ifPresent(group -> {
                     throw spot.wrong(rule(risk, spot) + "nobody is in the group " + group + ", so nobody could approve;"
                             + " write groups: [" + group + "] at people who may, or another group here");
                 });
-        var allowed = people.countIn(rule.from());
+        var allowed = people.get().countIn(rule.from());
         var isWritten = !spot.way().isEmpty();
         if (isWritten && rule.approvals() > allowed) {
             throw spot.wrong("needs " + rule.approvals() + " approvals of "

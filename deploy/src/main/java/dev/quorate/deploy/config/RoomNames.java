@@ -2,6 +2,7 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.chats.ChatKind;
 import dev.quorate.deploy.chats.ChatKind.Ids;
+import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.Spot;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ final class RoomNames {
 
     List<String> read(Spot spot) {
         var example = "[\"console:ops\"]";
-        spot.items(example).forEach(this::check);
+        Mistakes.each(spot.items(example), this::check);
         return spot.texts(example);
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
+import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.Spot;
 import java.util.List;
@@ -16,11 +17,15 @@ final class SshSection {
 
     static Ssh read(Spot spot) {
         var section = spot.section(KEYS);
-        return new Ssh(
-                user(section.need("user", "core")),
-                SecretFile.at(section.need("key", "id_ed25519"), "id_ed25519"),
-                SecretFile.plain(section.need("known-hosts", "known_hosts"), "known_hosts"),
-                section.find("port").map(SshSection::port).orElse(STANDARD_PORT));
+        var mistakes = new Mistakes();
+        var user = mistakes.read(() -> user(section.need("user", "core")));
+        var key = mistakes.read(() -> section.secret("key", "id_ed25519"));
+        var knownHosts =
+                mistakes.read(() -> SecretFile.plain(section.need("known-hosts", "known_hosts"), "known_hosts"));
+        var port =
+                mistakes.read(() -> section.find("port").map(SshSection::port).orElse(STANDARD_PORT));
+        mistakes.refuse();
+        return new Ssh(user.get(), key.get(), knownHosts.get(), port.get());
     }
 
     /// A host differs in its login only: the key and the pinned host keys are the cluster's.

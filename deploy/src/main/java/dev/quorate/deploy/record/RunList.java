@@ -8,9 +8,15 @@ import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.journal.RunHeading;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// All runs, newest first, one line each: time, run, cluster, state, who asked, for what.
 public final class RunList {
@@ -31,6 +37,31 @@ public final class RunList {
         return new RunList(journal.runs().stream().map(run -> row(journal, run)).toList());
     }
 
+    /// Which runs are listed.
+    public record Filter(Instant since, Optional<String> cluster, int limit) {
+        public static final Filter ALL = new Filter(Instant.EPOCH, Optional.empty(), Integer.MAX_VALUE);
+    }
+
+    /// `whole` is asked only for the runs whose headings do not tell their end.
+    public static RunList of(List<RunHeading> headings, Filter filter, Supplier<Journal> whole) {
+        return new RunList(headings.stream()
+                .filter(one -> filter.cluster().stream().allMatch(one.cluster()::equalsIgnoreCase))
+                .filter(one -> time(one).filter(filter.since()::isAfter).isEmpty())
+                .limit(filter.limit())
+                .map(one -> time(one)
+                        .flatMap(at -> one.end().map(end -> row(one, at, end)))
+                        .orElseGet(() -> row(whole.get(), one.run())))
+                .toList());
+    }
+
+    private static Optional<Instant> time(RunHeading heading) {
+        try {
+            return Optional.of(Instant.parse(heading.at()));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
     /// One that is damaged, or of a newer version, hides no other.
     private static Row row(Journal journal, RunId run) {
         try {
@@ -42,24 +73,37 @@ public final class RunList {
     }
 
     private static Row row(List<Entry> entries) {
-        var progress = Progress.of(entries);
+        var run = Progress.of(entries);
         var at = entries.getFirst().at();
-        var plan = progress.request().plan();
-        var cells = List.of(
-                Times.second(at),
-                progress.run().value(),
-                plan.ask().cluster().value(),
-                progress.state().word(),
-                progress.request().asker(),
-                Escaped.line(plan.title()));
-        var json = json(progress.run(), progress.state().word(), plan.title())
-                .put("at", at.toString())
-                .put("room", progress.place().room())
-                .put("thread", progress.place().thread())
-                .put("plan", plan.digest().brief())
-                .put("cluster", plan.ask().cluster().value())
-                .put("person", progress.request().asker());
-        return new Row(cells, json);
+        var plan = run.request().plan();
+        return row(
+                new RunHeading(
+                        run.run(),
+                        at.toString(),
+                        plan.ask().cluster().value(),
+                        run.place(),
+                        run.digest().hex(),
+                        Optional.empty()),
+                at,
+                new RunHeading.End(
+                        run.state().word(), plan.title(), run.request().asker()));
+    }
+
+    private static Row row(RunHeading one, Instant at, RunHeading.End end) {
+        return new Row(
+                Stream.of(Times.second(at), one.run().value(), one.cluster(), end.state(), end.asker(), end.title())
+                        .map(Escaped::line)
+                        .toList(),
+                json(one.run(), end.state(), end.title())
+                        .put("at", one.at())
+                        .put("room", one.place().room())
+                        .put("thread", one.place().thread())
+                        .put(
+                                "plan",
+                                one.digest()
+                                        .substring(0, Math.min(8, one.digest().length())))
+                        .put("cluster", one.cluster())
+                        .put("person", end.asker()));
     }
 
     private static Row unreadable(RunId run, String why) {

@@ -1,10 +1,23 @@
 package dev.quorate.deploy.yaml;
 
-/// Ends the reading of a file: `what` is the one line for the operator. ConfigurationFile catches it.
+import java.util.List;
+
+/// Ends the reading of a part of a file. Each line is one mistake, with what to write instead.
 public final class Complaint extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final String[] lines;
+
     public Complaint(String what) {
-        super(what);
+        this(List.of(what));
+    }
+
+    Complaint(List<String> lines) {
+        super(String.join("\n", lines));
+        this.lines = lines.toArray(String[]::new);
+    }
+
+    public List<String> lines() {
+        return List.of(lines);
     }
 }

@@ -13,6 +13,9 @@ import java.util.function.Function;
 /// Files that systemd hands to the service (below CREDENTIALS_DIRECTORY) are taken as they are: systemd
 /// guards them with an access list, which looks like a mode that is readable by the group.
 public record SecretFile(Path path) {
+    /// The user of the package's service. Root may try that one's configuration.
+    public static final String SERVICE_USER = "quorate";
+
     private static final int GROUP_AND_OTHERS_READ = 0044;
     private static final int LONGEST = 64 * 1024;
 
@@ -70,7 +73,8 @@ public record SecretFile(Path path) {
             if ((mode & GROUP_AND_OTHERS_READ) != 0) {
                 throw spot.wrong("group or others can read " + path + "; run chmod 600 " + path);
             }
-            if (!Objects.equals(Files.getAttribute(path, "unix:uid"), ourselves())) {
+            if (!Objects.equals(Files.getAttribute(path, "unix:uid"), ourselves())
+                    && !(ourselves().equals(0) && Files.getOwner(path).getName().equals(SERVICE_USER))) {
                 throw spot.wrong(path + " belongs to " + Files.getOwner(path).getName() + ownerAdvice());
             }
         } catch (IOException e) {

@@ -1,17 +1,23 @@
 package dev.quorate.deploy.yaml;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
 /// Keys and their values, below one spot of the file.
-public record Section(Spot self, SequencedMap<String, Spot> values) {
+public record Section(Spot self, SequencedMap<String, Spot> values, boolean hasUnknownKey) {
     public Optional<Spot> find(String key) {
         return Optional.ofNullable(values.get(key));
     }
 
     /// The value, or a complaint with an example of it.
     public Spot need(String key, String example) {
-        return find(key).orElseThrow(() -> self.wrong("the key " + key + " is missing; write " + key + ": " + example));
+        return find(key).orElseThrow(() -> lacks("the key " + key + " is missing; write " + key + ": " + example));
+    }
+
+    /// Beside an unknown key, what is missing is most likely that one, and it is reported already.
+    public Complaint lacks(String what) {
+        return hasUnknownKey ? new Complaint(List.of()) : self.wrong(what);
     }
 
     /// A file that holds a secret; the key must be there.

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,13 +16,13 @@ import java.util.stream.IntStream;
 
 /// One value in the file and the way to it: `people.alice.groups` in line 12. Asking it for a type gives the
 /// typed value or a complaint that says what to write.
-public record Spot(Path file, String way, int line, Node node) {
+public record Spot(Path file, String way, int line, Node node, Mistakes unknownKeys) {
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})([smh])");
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
     /// The whole of a YAML text.
-    public static Spot root(Path file, String text) {
-        return new Spot(file, "", 1, YamlText.read(file.toString(), SavedText.withoutByteOrderMark(text)));
+    public static Spot root(Path file, String text, Mistakes unknownKeys) {
+        return new Spot(file, "", 1, YamlText.read(file.toString(), SavedText.withoutByteOrderMark(text)), unknownKeys);
     }
 
     /// `what` ends in what to write instead.
@@ -29,15 +30,19 @@ public record Spot(Path file, String way, int line, Node node) {
         return new Complaint(file + ":" + line + ": " + (way.isEmpty() ? "" : way + ": ") + what);
     }
 
-    /// The keys below, of which only these may be there.
+    /// The keys below in any letter case, of which only these may be there.
     public Section section(List<String> allowed) {
-        var section = section("keys: " + String.join(", ", allowed));
-        section.values().forEach((key, value) -> {
-            if (!allowed.contains(key)) {
-                throw value.wrong("unknown key; write one of " + String.join(", ", allowed));
+        var written = section("keys: " + String.join(", ", allowed)).values();
+        var known = new LinkedHashMap<String, Spot>();
+        written.forEach((key, value) -> {
+            var meant = key.toLowerCase(Locale.ROOT);
+            if (!allowed.contains(meant)) {
+                unknownKeys.add(value.wrong("unknown key; write one of " + String.join(", ", allowed)));
+            } else if (known.putIfAbsent(meant, value) != null) {
+                unknownKeys.add(value.wrong("the key " + meant + " is here twice; keep one"));
             }
         });
-        return section;
+        return new Section(this, known, known.size() < written.size());
     }
 
     /// The keys below, whatever they are called. Nothing after the colon counts as no keys.
@@ -48,11 +53,11 @@ public record Spot(Path file, String way, int line, Node node) {
             case Node.Scalar(_, _, var blank) when blank -> {}
             case Node.Scalar _, Node.Items _ -> throw wrong("not a section; write " + wanted);
         }
-        return new Section(this, values);
+        return new Section(this, values, false);
     }
 
     private Spot below(String key, Node.Key at) {
-        return new Spot(file, way.isEmpty() ? key : way + "." + key, at.line(), at.value());
+        return new Spot(file, way.isEmpty() ? key : way + "." + key, at.line(), at.value(), unknownKeys);
     }
 
     /// The items of a list that must have some.
@@ -61,7 +66,7 @@ public record Spot(Path file, String way, int line, Node node) {
             throw wrong("not a list with something in it; write " + example);
         }
         return IntStream.range(0, nodes.size())
-                .mapToObj(i -> new Spot(file, way + "[" + i + "]", nodes.get(i).line(), nodes.get(i)))
+                .mapToObj(i -> new Spot(file, way + "[" + i + "]", nodes.get(i).line(), nodes.get(i), unknownKeys))
                 .toList();
     }
 
@@ -80,15 +85,18 @@ public record Spot(Path file, String way, int line, Node node) {
 
     public String text(String example) {
         if (node instanceof Node.Scalar(_, var text, var blank) && !blank && !text.isBlank()) {
-            return text.strip();
+            if (text.matches("(?s)\\s*[\\u2018-\\u201e].*")) {
+                throw wrong("curly quotes, as copied from a web page; write \"straight\" ones");
+            }
+            return text.replace('\u00a0', ' ').strip();
         }
         throw wrong("not a text; write " + example);
     }
 
     public boolean flag() {
-        return switch (text("true or false")) {
-            case "true" -> true;
-            case "false" -> false;
+        return switch (text("true or false").toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> true;
+            case "false", "no", "off" -> false;
             default -> throw wrong("not a yes or no; write true or false");
         };
     }
@@ -104,7 +112,7 @@ public record Spot(Path file, String way, int line, Node node) {
 
     /// `wanted` says the bounds, for people who are outside of them.
     public Duration duration(Duration least, Duration most, String wanted) {
-        var match = DURATION.matcher(text(wanted));
+        var match = DURATION.matcher(text(wanted).toLowerCase(Locale.ROOT));
         if (!match.matches()) {
             throw wrong("not a time; write " + wanted);
         }

@@ -38,7 +38,8 @@ final class YamlText {
 
     private Node document() throws IOException {
         if (parser.nextToken() == null) {
-            throw new Complaint(name + ": is empty; write at least store, clusters, people and chats");
+            throw new Complaint(
+                    name + ": is empty; run `quorate init`, or write at least store, clusters, people and chats");
         }
         var root = node(1);
         if (parser.nextToken() != null) {

@@ -102,7 +102,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         var opened = SocketFile.listen(settings.socket());
         door = opened;
         Thread.ofVirtual().name("console-door").start(() -> letIn(opened, handler));
-        LOG.info("the terminal chat listens at {}", settings.socket());
+        LOG.debug("the terminal chat listens at {}", settings.socket());
     }
 
     @Override

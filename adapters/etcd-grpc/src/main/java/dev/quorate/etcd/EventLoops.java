@@ -1,0 +1,31 @@
+package dev.quorate.etcd;
+
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import org.jspecify.annotations.Nullable;
+
+/// The threads that move bytes, shared by all clusters of a bot. They end with their last user.
+public final class EventLoops {
+    private static final int THREADS = 2;
+
+    private @Nullable EventLoopGroup group;
+    private int users;
+
+    synchronized EventLoopGroup take() {
+        if (group == null) {
+            group = new MultiThreadIoEventLoopGroup(
+                    THREADS, new DefaultThreadFactory("etcd-wire", true), NioIoHandler.newFactory());
+        }
+        users++;
+        return group;
+    }
+
+    synchronized void giveBack() {
+        if (--users == 0 && group != null) {
+            Dialer.end(group);
+            group = null;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.quorate.host;
+
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/// Closes connections that nobody uses, for all clusters of a bot: each costs two threads and 0.4 MB.
+public final class IdleLinks {
+    private static final int MOST = 32;
+
+    /// As long as a plan waits for its approval by default.
+    private static final Duration LONGEST = Duration.ofMinutes(15);
+
+    private final SequencedMap<Link, Duration> lastUsed = new LinkedHashMap<>();
+    private final Clock clock;
+
+    public IdleLinks(Clock clock) {
+        this.clock = clock;
+    }
+
+    synchronized void used(Link link) {
+        lastUsed.putLast(link, clock.elapsed());
+        trim();
+    }
+
+    /// One that is in use stays open, and is listed again when that use ends.
+    public synchronized void trim() {
+        while (lastUsed.size() > MOST
+                || (!lastUsed.isEmpty()
+                        && lastUsed.firstEntry().getValue().plus(LONGEST).compareTo(clock.elapsed()) < 0)) {
+            lastUsed.pollFirstEntry().getKey().hangUpIfIdle();
+        }
+    }
+}

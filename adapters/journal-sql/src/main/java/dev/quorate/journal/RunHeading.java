@@ -1,0 +1,59 @@
+package dev.quorate.journal;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunId;
+import java.io.IOException;
+import java.sql.ResultSet;
+/// What a list of runs shows of one, read without its events and without their signatures. `end` is empty for a run
+/// that is open, or whose first and last event do not tell.
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.Optional;
+
+public record RunHeading(RunId run, String at, String cluster, Place place, String digest, Optional<End> end) {
+    /// Title and asker stand at the beginning of a proposal, which has tens of kilobytes.
+    static final String QUERY = """
+        select r.*, f.at, substr(f.body, 1, 1000) as proposal, l.kind, substr(l.body, 1, 100) as closing
+        from run r
+        left join run_event f on f.run_id = r.id and f.sequence = 1
+        left join run_event l on l.run_id = r.id
+          and l.sequence = (select max(sequence) from run_event where run_id = r.id)
+        order by r.number desc
+        """;
+
+    private static final JsonFactory JSON = new JsonFactory();
+
+    public record End(String state, String title, String asker) {}
+
+    static RunHeading of(ResultSet row) throws SQLException {
+        var proposal = text(row, "proposal");
+        var state =
+                text(row, "kind").equals("closed") ? field(text(row, "closing"), "state") : Optional.<String>empty();
+        return new RunHeading(
+                new RunId(text(row, "id")),
+                text(row, "at"),
+                text(row, "cluster"),
+                new Place(text(row, "place_room"), text(row, "place_thread")),
+                text(row, "digest"),
+                state.flatMap(word -> field(proposal, "title")
+                        .flatMap(title -> field(proposal, "asker").map(asker -> new End(word, title, asker)))));
+    }
+
+    private static String text(ResultSet row, String column) throws SQLException {
+        return Objects.requireNonNullElse(row.getString(column), "");
+    }
+
+    private static Optional<String> field(String beginning, String name) {
+        try (var json = JSON.createParser(beginning)) {
+            while (json.nextToken() != null) {
+                if (name.equals(json.currentName())) {
+                    return Optional.ofNullable(json.nextTextValue());
+                }
+            }
+            return Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+}

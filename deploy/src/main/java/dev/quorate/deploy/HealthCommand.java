@@ -1,0 +1,122 @@
+package dev.quorate.deploy;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.HealthLooks;
+import dev.quorate.core.engine.Paced;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.HealthText;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.redaction.Redaction;
+import dev.quorate.deploy.check.Watch;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.Loaded;
+import dev.quorate.deploy.provision.ClusterLook;
+import dev.quorate.deploy.setup.CannotSetUp;
+import dev.quorate.deploy.setup.Discovery;
+import dev.quorate.deploy.setup.Setup;
+import dev.quorate.etcd.EtcdByGeneration;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// `quorate health`: the chat's `health` without a bot, for the configuration's clusters or for any endpoint.
+record HealthCommand(Call.Health call, Clock clock, Streams streams) {
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+
+    /// `state` leaves out what moves by itself.
+    private record Told(String cluster, boolean healthy, String text, String state) {}
+
+    int run() throws InterruptedException, CannotSetUp {
+        JavaLogging.redirect();
+        if (call.hints().namesCluster()
+                || (call.config().isEmpty() && call.cluster().isEmpty() && Setup.isFree(Usage.CONFIG))) {
+            return run(new Discovery(call.hints(), System.getenv(), streams.dialog(), clock).find());
+        }
+        return switch (ConfigurationFile.read(call.config().orElse(Usage.CONFIG))) {
+            case Loaded.Wrong<Configuration>(var lines) ->
+                streams.misused(
+                        lines + "\nWithout that file: `quorate health --endpoints HOST`, or `quorate chat -c health`.");
+            case Loaded.Read<Configuration>(var read) -> run(read);
+        };
+    }
+
+    private int run(Discovery.Found found) throws InterruptedException {
+        try (var etcd = new EtcdByGeneration(found.access(), clock)) {
+            return tell(List.of(new Watch(
+                    new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
+                    new RedactedEtcd(etcd, new Redaction()),
+                    new NoHosts(clock))));
+        }
+    }
+
+    private int run(Configuration configuration) throws InterruptedException {
+        try (var ways = new Ways(configuration, clock)) {
+            var wanted = ways.watches().stream()
+                    .filter(watch -> call.cluster().stream()
+                            .allMatch(watch.inventory().name().value()::equalsIgnoreCase))
+                    .toList();
+            if (wanted.isEmpty()) {
+                return streams.misused("quorate: the configuration has no such cluster; leave the name out to see all");
+            }
+            // The first look of a process waits for classes, which must not pass for a silent member.
+            try (var _ = streams.waiting("looking")) {
+                new ClusterLook(clock, BETWEEN_LOOKS).at(wanted.getFirst());
+            }
+            return tell(wanted);
+        }
+    }
+
+    private int tell(List<Watch> watches) throws InterruptedException {
+        var looks = new HealthLooks(UnaryOperator.identity(), clock);
+        var shown = new HashMap<String, String>();
+        while (true) {
+            var all = look(looks, watches);
+            for (var told : all) {
+                if (!told.state().equals(shown.put(told.cluster(), told.state()))) {
+                    print(told);
+                }
+            }
+            if (!call.watch() || streams.out().checkError()) {
+                return all.stream().allMatch(Told::healthy) ? Exit.GOOD : Exit.BAD;
+            }
+            clock.pause(BETWEEN_LOOKS);
+        }
+    }
+
+    private List<Told> look(HealthLooks looks, List<Watch> watches) throws InterruptedException {
+        try (var _ = streams.waiting("looking")) {
+            return Paced.each(watches, watch -> {
+                var seen = looks.at(new Engine.Watched(watch.inventory(), watch.etcd(), watch.hosts()));
+                var healthy = HealthText.isHealthy(seen);
+                return new Told(
+                        seen.name().value(),
+                        healthy,
+                        HealthText.of(seen),
+                        healthy + seen.fingerprint().hex());
+            });
+        }
+    }
+
+    private void print(Told told) {
+        var now = clock.now();
+        streams.print(
+                call.json(),
+                List.of(JsonNodeFactory.instance
+                        .objectNode()
+                        .put("at", now.toString())
+                        .put("kind", "health")
+                        .put("cluster", told.cluster())
+                        .put("healthy", told.healthy())
+                        .put("text", told.text())),
+                ((call.watch() ? now.truncatedTo(ChronoUnit.SECONDS) + " " : "") + told.text())
+                        .lines()
+                        .map(Escaped::line)
+                        .toList());
+    }
+}

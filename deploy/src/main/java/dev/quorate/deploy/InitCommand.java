@@ -1,0 +1,71 @@
+package dev.quorate.deploy;
+
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.config.ClusterSettings;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.Loaded;
+import dev.quorate.deploy.setup.CannotSetUp;
+import dev.quorate.deploy.setup.Discovery;
+import dev.quorate.deploy.setup.Setup;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// `quorate init`: finds the cluster, writes the configuration, checks it, and says what comes next.
+record InitCommand(Call.Init call, Clock clock, Streams streams) {
+    int run() throws InterruptedException, CannotSetUp {
+        JavaLogging.redirect();
+        var config = call.config().orElse(Setup.isRoot() ? Usage.CONFIG : Path.of("quorate.yaml"));
+        var setup = new Setup(config, config.equals(Usage.CONFIG), call.choices(), System.getenv(), streams.dialog());
+        streams.print(List.of("Looking for etcd ..."));
+        var written = setup.write(new Discovery(call.hints(), System.getenv(), streams.dialog(), clock).find());
+        return switch (ConfigurationFile.read(config)) {
+            case Loaded.Wrong<Configuration>(var lines) -> streams.misused(lines);
+            case Loaded.Read<Configuration>(var read) -> {
+                var check = new Checking(new Call.Check(Optional.of(config), List.of(), false), clock, streams);
+                // The hosts do not know the new key yet, and the service makes the console's folder.
+                check.print(check.findings(withoutLogins(read)).stream()
+                        .filter(finding -> !finding.what().startsWith("host ")
+                                && !(written.forService() && finding.what().startsWith("console ")))
+                        .toList());
+                yield streams.print(next(written, config.equals(Usage.CONFIG) ? "" : " --config " + config));
+            }
+        };
+    }
+
+    private static Configuration withoutLogins(Configuration read) {
+        return new Configuration(
+                read.store(),
+                read.clusters().stream()
+                        .map(one ->
+                                new ClusterSettings(one.inventory(), one.tls(), one.auth(), Optional.empty(), Map.of()))
+                        .toList(),
+                read.people(),
+                read.policy(),
+                read.chats(),
+                read.witnesses());
+    }
+
+    private static List<String> next(Setup.Written written, String config) {
+        var lines = new ArrayList<String>();
+        written.grant()
+                .ifPresent(command -> lines.addAll(List.of(
+                        "",
+                        "I have changed no host. This gives the bot its login there, and with it root:",
+                        "  " + command)));
+        lines.addAll(List.of(
+                "",
+                "This starts the bot; `quorate chat" + config + "` talks to it:",
+                written.forService()
+                        ? "  sudo systemctl enable --now quorate && sudo gpasswd -M "
+                                + String.join(",", written.people())
+                                + " quorate   # the group counts from their next login"
+                        : "  quorate serve" + config,
+                "",
+                "next: " + (Setup.isRoot() ? "sudo " : "") + "quorate health" + config));
+        return lines;
+    }
+}

@@ -1,0 +1,22 @@
+package dev.quorate.deploy.setup;
+
+/// Why a cluster was not found or a configuration not written, and what to do, in one line.
+public final class CannotSetUp extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final boolean misuse;
+
+    CannotSetUp(String line) {
+        this(line, true);
+    }
+
+    CannotSetUp(String line, boolean misuse) {
+        super(line);
+        this.misuse = misuse;
+    }
+
+    /// Whether what was typed is wrong, and not the cluster.
+    public boolean isMisuse() {
+        return misuse;
+    }
+}

@@ -1,0 +1,19 @@
+package dev.quorate.deploy.setup;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// What somebody has typed about the way to a cluster.
+public record Hints(
+        Optional<String> endpoints,
+        Optional<Path> inventory,
+        Optional<Path> certificates,
+        Optional<Path> ca,
+        Optional<Path> cert,
+        Optional<Path> key,
+        Optional<String> user,
+        Optional<Path> passwordFile) {
+    public boolean namesCluster() {
+        return endpoints.isPresent() || inventory.isPresent() || certificates.isPresent();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.quorate.deploy.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// A configuration and the files beside it. Nothing that is there is overwritten, and a failure leaves none of them.
+final class NewFiles {
+    private final Path config;
+    private final Optional<UserPrincipal> owner;
+    private final Map<Path, String> secrets = new LinkedHashMap<>();
+
+    /// `owner` gets the secrets, where the bot runs as another user than we do.
+    NewFiles(Path config, Optional<UserPrincipal> owner) {
+        this.config = config.toAbsolutePath();
+        this.owner = owner;
+    }
+
+    /// The package's file has comments only, and is added to.
+    static boolean isFree(Path config) {
+        try {
+            return Files.notExists(config, LinkOption.NOFOLLOW_LINKS)
+                    || (Files.isRegularFile(config)
+                            && Files.readAllLines(config).stream()
+                                    .allMatch(line -> line.isBlank() || line.startsWith("#")));
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// The name that it will have, which no file has yet.
+    String add(String name, String content) {
+        var free = name;
+        for (var number = 2; Files.exists(config.resolveSibling(free), LinkOption.NOFOLLOW_LINKS); number++) {
+            free = number + "-" + name;
+        }
+        secrets.put(config.resolveSibling(free), content);
+        return free;
+    }
+
+    void write(String text) throws IOException {
+        var made = new ArrayList<Path>();
+        try {
+            Files.createDirectories(config.resolveSibling(".").normalize());
+            for (var secret : secrets.entrySet()) {
+                made.add(Files.createFile(
+                        secret.getKey(),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+                Files.writeString(secret.getKey(), secret.getValue());
+                if (owner.isPresent()) {
+                    Files.setOwner(secret.getKey(), owner.get());
+                }
+            }
+            if (Files.notExists(config)) {
+                made.add(Files.createFile(config));
+                Files.setPosixFilePermissions(config, PosixFilePermissions.fromString("rw-r--r--"));
+            }
+            Files.writeString(config, (Files.size(config) > 0 ? "\n" : "") + text, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            for (var file : made) {
+                Files.deleteIfExists(file);
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,239 @@
+package dev.quorate.deploy.setup;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+/// Writes the configuration for a cluster that was found, with a comment at every key.
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.deploy.yaml.SecretFile;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+public final class Setup {
+    static final String LOGIN = "[A-Za-z_][A-Za-z0-9._-]{0,31}";
+
+    /// What was typed as flags. A terminal is asked for what is missing.
+    public record Choices(
+            Optional<String> name,
+            Optional<String> people,
+            Optional<String> sshUser,
+            Optional<String> trusted,
+            boolean noSsh) {}
+
+    /// `grant` is the command that gives the bot its login on the hosts.
+    public record Written(List<String> people, Optional<String> grant, boolean forService) {}
+
+    private final Path config;
+    private final Choices choices;
+    private final Map<String, String> environment;
+    private final Dialog dialog;
+    private final Optional<UserPrincipal> service;
+    private final NewFiles files;
+    private final StringBuilder text = new StringBuilder();
+
+    /// Refuses before anybody is asked anything. `packaged`: the package's service would read this file.
+    public Setup(Path config, boolean packaged, Choices choices, Map<String, String> environment, Dialog dialog)
+            throws CannotSetUp {
+        if (!isFree(config)) {
+            throw new CannotSetUp(config + " exists, and I overwrite nothing; name a new file with --config FILE");
+        }
+        if (!choices.name().orElse("main").matches("\\w[\\w.-]{0,62}")
+                || !choices.sshUser().orElse("root").matches(LOGIN)) {
+            throw new CannotSetUp("--name and --ssh-user take letters, digits, dot, dash and underscore");
+        }
+        this.config = config;
+        this.choices = choices;
+        this.environment = environment;
+        this.dialog = dialog;
+        this.service = packaged && isRoot() ? serviceUser() : Optional.empty();
+        this.files = new NewFiles(config, service);
+    }
+
+    public static boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
+    }
+
+    public static boolean isFree(Path config) {
+        return NewFiles.isFree(config);
+    }
+
+    private static Optional<UserPrincipal> serviceUser() {
+        try {
+            return Optional.of(FileSystems.getDefault()
+                    .getUserPrincipalLookupService()
+                    .lookupPrincipalByName(SecretFile.SERVICE_USER));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    public Written write(Discovery.Found found) throws CannotSetUp, InterruptedException {
+        dialog.say("Found etcd " + found.version() + ", cluster " + found.id() + ": "
+                + found.endpoints().stream().map(Url::toString).collect(Collectors.joining(", ")));
+        var people = people();
+        try {
+            key(
+                    "store: sqlite:" + (service.isPresent() ? "/var/lib/quorate" : "state") + "/quorate.db",
+                    "The record of all plans and runs. Snapshots are saved beside it.");
+            cluster(found);
+            var grant = ssh(found);
+            key("people:", "Who may ask and approve. A repair takes two people, a disaster three.");
+            people.forEach(login -> key(
+                    "  \"" + login.toLowerCase(Locale.ROOT) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
+                    "A login on this machine; the group etcd-oncall may approve."));
+            key("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
+            key(
+                    "  console: {socket: " + (service.isPresent() ? "/run/quorate" : "run") + "/chat.sock}",
+                    "For `quorate chat`; open to the group of the socket's folder.");
+            files.write(text.toString());
+            dialog.say("Wrote " + config + ".");
+            return new Written(people, grant, service.isPresent());
+        } catch (IOException e) {
+            throw new CannotSetUp(config + " was not written (" + e.getMessage() + "); use sudo, or --config FILE");
+        }
+    }
+
+    private List<String> people() throws CannotSetUp {
+        dialog.say("A repair takes two people: one asks, another approves. A disaster takes three.");
+        var self = environment.getOrDefault("SUDO_USER", System.getProperty("user.name", "root"));
+        var logins = List.of(choices.people()
+                .or(() -> dialog.ask("Their logins on this machine [" + self + "]:"))
+                .orElse(self)
+                .strip()
+                .split("[,\\s]+", 0));
+        if (logins.isEmpty()
+                || !logins.stream().allMatch(login -> login.matches("[A-Za-z][\\w.-]{0,31}"))
+                || logins.stream()
+                                .map(login -> login.toLowerCase(Locale.ROOT))
+                                .distinct()
+                                .count()
+                        < logins.size()) {
+            throw new CannotSetUp("name each person's login once, as in alice,bob,carol");
+        }
+        return logins;
+    }
+
+    private void cluster(Discovery.Found found) throws IOException, CannotSetUp {
+        key("clusters:", "One key for each cluster.");
+        key("  \"" + choices.name().orElse("main") + "\":", "The name that people type.");
+        key(
+                "    endpoints: "
+                        + found.endpoints().stream()
+                                .map(url -> "\"" + url + "\"")
+                                .toList(),
+                "All members. No other address is dialed.");
+        key(
+                "    cluster-id: \"" + found.id().hex() + "\"",
+                "Nothing is planned for another cluster. A restore makes a new id.");
+        key("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
+        if (found.endpoints().getFirst().scheme().equals("https")) {
+            var tls = found.access().tls().orElseThrow(() -> new CannotSetUp("name etcd's authority with --cacert"));
+            key("    tls:", "Copy these files again when they are renewed.");
+            copy("ca", tls.ca());
+            if (tls.client().isPresent()) {
+                copy("cert", tls.client().get().certificate());
+                copy("key", tls.client().get().key());
+            }
+        }
+        found.access()
+                .login()
+                .ifPresent(login -> key(
+                        "    auth: {username: " + new TextNode(login.user()) + ", password-file: "
+                                + files.add("etcd-password", login.password().get()) + "}",
+                        "A user of etcd with the role root."));
+    }
+
+    private void copy(String key, Path from) throws IOException {
+        key(
+                "      " + key + ": " + files.add("etcd-" + key + ".pem", Files.readString(from)),
+                "A copy of " + from + ".");
+    }
+
+    private Optional<String> ssh(Discovery.Found found) throws IOException, InterruptedException {
+        var ssh = new OpenSsh(environment);
+        var logins = new ArrayList<OpenSsh.Login>();
+        var pinned = new LinkedHashMap<OpenSsh.Login, String>();
+        if (!choices.noSsh()) {
+            dialog.say(
+                    "Repairs need a login on the hosts. On a host, `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`"
+                            + " shows its key.");
+            for (var host :
+                    found.endpoints().stream().map(Url::address).distinct().toList()) {
+                var login = ssh.login(host, choices.sshUser());
+                logins.add(login);
+                confirmed(login, ssh.key(login)).ifPresent(key -> pinned.put(login, key.line() + "\n"));
+            }
+        }
+        if (pinned.isEmpty()) {
+            dialog.say(
+                    "No host key is pinned. I answer questions, and print the commands of a repair for you to type.");
+            key(
+                    "    # ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}",
+                    "With a login that may use sudo I repair the hosts myself.");
+            return Optional.empty();
+        }
+        var pair = ssh.newKey();
+        logins(
+                logins,
+                files.add("id_ed25519", pair.getFirst()),
+                files.add("known_hosts", String.join("", pinned.values())));
+        return Optional.of(grant(pinned.keySet(), pair.getLast()));
+    }
+
+    private Optional<OpenSsh.HostKey> confirmed(OpenSsh.Login login, Optional<OpenSsh.HostKey> key) {
+        dialog.say("  " + login.user() + "@" + login.host() + ", port " + login.port() + ": "
+                + key.map(OpenSsh.HostKey::fingerprint).orElse("ssh-keyscan gets no key"));
+        return key.filter(shown -> choices.trusted()
+                .map(list -> List.of(list.split("[,\\s]+", -1)).contains(shown.fingerprint()))
+                .orElseGet(() -> dialog.confirms("  Is that its key?")));
+    }
+
+    private void logins(List<OpenSsh.Login> logins, String key, String knownHosts) {
+        var usual = logins.getFirst();
+        key("    ssh:", "The login on the hosts. It is root there, through sudo.");
+        key("      user: \"" + usual.user() + "\"", "Who logs in.");
+        key("      port: " + usual.port(), "Where sshd listens.");
+        key("      key: " + key, "The bot's own key.");
+        key("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
+        var others =
+                logins.stream().filter(login -> !login.user().equals(usual.user()) || login.port() != usual.port());
+        key(
+                "    hosts: {"
+                        + others.map(login -> "\"" + login.host() + "\": {user: \"" + login.user() + "\", port: "
+                                        + login.port() + "}")
+                                .collect(Collectors.joining(", "))
+                        + "}",
+                "Hosts with another login, and spare ones that may join.");
+    }
+
+    private static String grant(Collection<OpenSsh.Login> logins, String publicKey) {
+        return "for host in "
+                + logins.stream()
+                        .map(login -> login.user() + "@"
+                                + (login.host().value().contains(":") ? "\\[" + login.host() + "\\]" : login.host())
+                                + ":" + login.port())
+                        .collect(Collectors.joining(" "))
+                + "; do ssh -t ssh://$host 'umask 077; mkdir -p .ssh; printf \"\\nrestrict " + publicKey
+                + "\\n\" >>.ssh/authorized_keys; [ $USER = root ] || sudo -kn true"
+                + " || echo \"$USER ALL=(root) NOPASSWD: ALL\" | sudo tee -a /etc/sudoers.d/quorate'; done";
+    }
+
+    private void key(String line, String comment) {
+        text.repeat(" ", line.length() - line.stripLeading().length())
+                .append("# ")
+                .append(Escaped.line(comment))
+                .append('\n')
+                .append(line)
+                .append('\n');
+    }
+}

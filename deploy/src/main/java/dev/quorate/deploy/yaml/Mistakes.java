@@ -1,0 +1,50 @@
+package dev.quorate.deploy.yaml;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Reads parts that do not depend on each other, so that one mistake hides no other.
+public final class Mistakes {
+    private final List<String> lines = new ArrayList<>();
+    private boolean failed;
+
+    /// Reads now. Asking for the value of a part that had a mistake ends the asker's part without another word.
+    public <T> Supplier<T> read(Supplier<T> part) {
+        try {
+            var value = part.get();
+            return () -> value;
+        } catch (Complaint complaint) {
+            add(complaint);
+            return () -> {
+                throw new Complaint(List.of());
+            };
+        }
+    }
+
+    void add(Complaint complaint) {
+        failed = true;
+        lines.addAll(complaint.lines());
+    }
+
+    /// Throws all that there were.
+    public void refuse() {
+        if (failed) {
+            throw new Complaint(lines);
+        }
+    }
+
+    public static <T> void each(Collection<T> parts, Consumer<T> reader) {
+        var mistakes = new Mistakes();
+        for (var part : parts) {
+            try {
+                reader.accept(part);
+            } catch (Complaint complaint) {
+                mistakes.add(complaint);
+            }
+        }
+        mistakes.refuse();
+    }
+}
