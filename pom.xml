@@ -92,6 +92,11 @@
       </dependency>
       <dependency>
         <groupId>dev.quorate</groupId>
+        <artifactId>chat-mattermost</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.quorate</groupId>
         <artifactId>chat-discord</artifactId>
         <version>${project.version}</version>
       </dependency>

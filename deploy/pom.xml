@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>dev.quorate</groupId>
+      <artifactId>chat-mattermost</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.quorate</groupId>
       <artifactId>chat-slack</artifactId>
     </dependency>
     <dependency>

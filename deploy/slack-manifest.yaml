@@ -6,12 +6,17 @@ display_information:
   background_color: "#1d3d5c"
 features:
   app_home:
-    home_tab_enabled: false
+    home_tab_enabled: true
     messages_tab_enabled: true
     messages_tab_read_only_enabled: false
   bot_user:
     display_name: quorate
     always_online: true
+  shortcuts:
+    - name: Repair etcd
+      type: message
+      callback_id: ask
+      description: Ask for a plan, with this message as the reason
   slash_commands:
     - command: /quorate
       description: Ask about your etcd clusters, or for a change
@@ -33,6 +38,7 @@ oauth_config:
 settings:
   event_subscriptions:
     bot_events:
+      - app_home_opened
       - app_mention
       - message.channels
       - message.groups

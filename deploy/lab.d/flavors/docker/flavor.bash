@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034  # the lab reads the names
-# A unit around `docker run`: flags after the image, and a restart policy of docker's own.
+# A unit around `docker run`: flags after the image, and a name that does not say etcd.
 
 etcd_unit=store.service
 etcd_data=/var/lib/etcd
@@ -17,7 +17,7 @@ After=docker.service lab-images.service
 
 [Service]
 ExecStartPre=-/usr/bin/docker rm -f etcd
-ExecStart=/usr/bin/docker run --name etcd --net host --pull never --restart on-failure:1 -v /etc/ssl/etcd:/etc/ssl/etcd:ro \\
+ExecStart=/usr/bin/docker run --name etcd --net host --pull never -v /etc/ssl/etcd:/etc/ssl/etcd:ro \\
   --mount type=bind,source=$etcd_data,target=/data $(etcd_image) etcd $(etcd_data=/data all_settings_of "$1" "$2" | sed 's/^/--/; s/ /=/' | xargs)
 ExecStop=/usr/bin/docker stop etcd
 Restart=always

@@ -31,6 +31,7 @@ final class Bot {
     private static final Duration TICK = Duration.ofSeconds(1);
     /// Whoever clicked waits for it.
     private static final Duration OTHERS = Duration.ofMillis(300);
+    private static final int TENTHS_TO_CONNECT = 100;
     private static final int FEW_CLUSTERS = 3;
     private static final Duration TRIM = Duration.ofMinutes(1);
 
@@ -119,6 +120,7 @@ final class Bot {
             console.listen(engine);
         }
         services.forEach(this::begin);
+        awaitHeard();
         if (configuration.chats().console().map(Chats.Console::allowAs).orElse(false)) {
             engine.announce(
                     "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");
@@ -139,6 +141,26 @@ final class Bot {
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw new CannotStart(service.title() + ": " + e.getMessage(), e);
         }
+    }
+
+    /// "Ready" means heard. A chat that is away does not hold up the others for long.
+    private void awaitHeard() {
+        try {
+            for (var tenths = 0;
+                    tenths < TENTHS_TO_CONNECT
+                            && !closed
+                            && services.stream()
+                                    .anyMatch(
+                                            service -> service.chat().trouble().isPresent());
+                    tenths++) {
+                Thread.sleep(100);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        services.forEach(service -> service.chat()
+                .trouble()
+                .ifPresent(why -> LOG.warn("nobody is heard in {} yet: {}", service.title(), why)));
     }
 
     /// A bot that could not start would help nobody with the other clusters.

@@ -12,6 +12,8 @@ import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.deploy.config.Loaded;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.etcd.EventLoops;
+import dev.quorate.host.IdleLinks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -45,7 +47,12 @@ final class BotTest {
         var bot = Bot.wired(
                 configuration,
                 OpenStore.alone((Store.Sqlite) configuration.store()),
-                new Wiring(temporary, new SystemClock(), new Redaction()),
+                new Wiring(
+                        temporary,
+                        new SystemClock(),
+                        new Redaction(),
+                        new EventLoops(),
+                        new IdleLinks(new SystemClock())),
                 new SystemClock());
         bot.start(() -> {});
         return bot;

@@ -84,7 +84,7 @@ final class FreshMachineTest {
         assertThat(ended.code()).isZero();
         assertThat(ended.said())
                 .contains("LEFT OUT", "mvn -Plong ", "-Dtest.groups=patient ")
-                .endsWith("\n6 passed, 0 failed\n");
+                .endsWith("\n7 passed, 0 failed\n");
     }
 
     @Test

@@ -11,6 +11,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MainTest {
     @TempDir
@@ -181,5 +184,44 @@ final class MainTest {
     void a_chat_without_a_bot_says_so() {
         assertThat(quorate("chat", "--config", config, "-c", "health")).isEqualTo(2);
         assertThat(err()).startsWith("quorate: ").hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recrod list, record", "chekc --help, check", "record lsit, list"})
+    void a_typo_gets_what_was_meant(String typed, String meant) {
+        assertThat(quorate(typed.split(" ", -1))).isEqualTo(2);
+        assertThat(err()).containsPattern("did you mean .*" + meant);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"rehearse", "init", "health", "serve", "check", "render", "chat", "record", "record export"})
+    void help_has_examples_at_every_level(String command) {
+        assertThat(quorate((command + " --help").split(" ", -1))).isZero();
+        assertThat(out()).contains("Examples:\n  quorate " + command);
+    }
+
+    @Test
+    void a_configuration_is_read_as_people_save_it() {
+        folder.write("\ufeff"
+                + ConfigurationFolder.CONSOLE_ONLY
+                        .replace("\n", "\r\n")
+                        .replace("rooms:", "Rooms:")
+                        .replace("chat.sock", "'chat.sock', allow-as: No"));
+        assertThat(quorate("check", "--syntax", "--config", config))
+                .as(this::err)
+                .isZero();
+    }
+
+    @Test
+    void all_mistakes_of_a_configuration_are_told_at_once() {
+        folder.write(ConfigurationFolder.CONSOLE_ONLY
+                .replace("sqlite:", "")
+                .replace("http://", "")
+                .replace("unix: bob", "unx: bob"));
+        assertThat(quorate("check", "--config", config)).isEqualTo(2);
+        assertThat(err())
+                .hasLineCount(3)
+                .containsSubsequence(":1: store", ":4: clusters.lab.endpoints", ":9: people.bob.unx");
     }
 }

@@ -17,7 +17,7 @@ is_ours() {
 run() {
   image=${program#*:} user=$(as_owner id -u):$(as_owner id -g)
   case $program in
-    ctr:*) ctr -n k8s.io run --rm --cgroup '' --user "$user" --mount "type=bind,src=$directory,dst=$directory,options=rbind:rw" \
+    ctr:*) ctr -n k8s.io run --rm --cpu-shares 0 --user "$user" --mount "type=bind,src=$directory,dst=$directory,options=rbind:rw" \
       "${image%#*}" "$token-$$" "${image#*#}" "$@" </dev/null ;;
     docker:* | podman:*) "${program%%:*}" run --rm --pull=never --network=none --user="$user" --security-opt=label=disable \
       --volume="$directory:$directory" --entrypoint="${image#*#}" "${image%#*}" "$@" ;;

@@ -29,7 +29,8 @@ final class OutflowTest {
     @BeforeEach
     void a_host_and_a_link_to_it() throws IOException {
         host = new ScriptedHost(directory);
-        link = new Link(ScriptedHost.ADDRESS, new Dialer(host.settings(), new TestClock()));
+        link = new Link(
+                ScriptedHost.ADDRESS, new Dialer(host.settings(), new TestClock()), new IdleLinks(new TestClock()));
     }
 
     @AfterEach

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
@@ -36,6 +37,7 @@ final class CoreShapes extends NopAnnotationIntrospector {
     static final String NO_RUN = "no run";
     static final String NO_ORIGIN = "no origin";
     static final String NO_DIRECTORY = "no directory";
+    static final String NO_STATE = "no state";
     static final String NO_ACCOUNT = "no account";
 
     private static final Set<Class<?>> ORDERS = Set.of(
@@ -85,6 +87,9 @@ final class CoreShapes extends NopAnnotationIntrospector {
         }
         if (part.getRawType() == Origin.class) {
             return JacksonInject.Value.construct(NO_ORIGIN, true, false);
+        }
+        if (part.getRawType() == Card.Now.class) {
+            return JacksonInject.Value.construct(NO_STATE, true, false);
         }
         if (isWalDirectory(part)) {
             return JacksonInject.Value.construct(NO_DIRECTORY, true, false);

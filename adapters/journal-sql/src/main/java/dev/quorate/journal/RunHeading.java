@@ -5,12 +5,12 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.io.IOException;
 import java.sql.ResultSet;
-/// What a list of runs shows of one, read without its events and without their signatures. `end` is empty for a run
-/// that is open, or whose first and last event do not tell.
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 
+/// What a list of runs shows of one, read without its events and without their signatures. `end` is empty for a run
+/// that is open, or whose first and last event do not tell.
 public record RunHeading(RunId run, String at, String cluster, Place place, String digest, Optional<End> end) {
     /// Title and asker stand at the beginning of a proposal, which has tens of kilobytes.
     static final String QUERY = """

@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.quorate.core.approval.Origin;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.port.Journal.JournalException;
 import java.util.List;
 
@@ -70,6 +71,7 @@ final class StrictJson<T> {
                 .injectableValues(new InjectableValues.Std()
                         .addValue(CoreShapes.NO_PLACES, List.of())
                         .addValue(CoreShapes.NO_RUN, "")
+                        .addValue(CoreShapes.NO_STATE, Card.Now.UNKNOWN)
                         .addValue(CoreShapes.NO_DIRECTORY, "")
                         .addValue(CoreShapes.NO_ACCOUNT, "")
                         .addValue(CoreShapes.NO_ORIGIN, Origin.UNKNOWN))

@@ -31,4 +31,13 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
     String head() {
         return phrase.head();
     }
+
+    /// Its heading in the help.
+    String kind() {
+        return switch (meaning) {
+            case Questions _ -> "Questions:";
+            case Asks _, Previews _ -> "Plans:";
+            case Orders _, Approves _, Denies _, Withdraws _, Rechecks _ -> "Votes and orders:";
+        };
+    }
 }

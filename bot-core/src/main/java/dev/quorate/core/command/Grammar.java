@@ -84,6 +84,14 @@ public final class Grammar {
         if (words.words().isEmpty()) {
             return strange(no("You said nothing that I know.", "Say `help` for what I understand."));
         }
+        if (line.length() > Words.LONGEST) {
+            return new ParsedCommand.NotUnderstood(
+                    new Refusal(
+                            "I did nothing.",
+                            "That is longer than " + Words.LONGEST + " characters.",
+                            "Give a shorter reason."),
+                    commands.stream().anyMatch(command -> startsWith(words, command.head())));
+        }
         if (!words.fitsCharset()) {
             return new ParsedCommand.NotUnderstood(
                     new Refusal(
@@ -128,8 +136,18 @@ public final class Grammar {
                 .max()
                 .orElse(0);
         var lines = new ArrayList<String>();
-        shown.forEach(command -> lines.add(String.format(
-                Locale.ROOT, "%-" + width + "s  %s", command.phrase().usage(), command.summary())));
+        for (var kind : List.of("Questions:", "Plans:", "Votes and orders:")) {
+            if (asked.isEmpty()) {
+                lines.add(kind);
+            }
+            shown.stream()
+                    .filter(command -> command.kind().equals(kind))
+                    .forEach(command -> lines.add(String.format(
+                            Locale.ROOT,
+                            "%-" + width + "s  %s",
+                            command.phrase().usage(),
+                            command.summary())));
+        }
         if (asked.isEmpty() || shown.stream().anyMatch(command -> command.meaning() instanceof Command.Asks)) {
             lines.add("X is an IP address, a host name, a member's name or its hex id.");
             lines.add(
@@ -256,7 +274,22 @@ public final class Grammar {
         }
         return left.isEmpty()
                 ? new ParsedCommand.Wanted(runbook.name(), cluster(rest), slots, rest.reason(), false)
-                : tooMany(command);
+                : withReason(command, rest, left);
+    }
+
+    /// What follows a whole command is most likely its reason.
+    private ParsedCommand withReason(Command command, Words rest, List<String> more) {
+        if (more.size() < 2 || rest.reason().isPresent()) {
+            return tooMany(command);
+        }
+        var words = new ArrayList<>(List.of(command.head()));
+        words.addAll(rest.words().subList(0, rest.words().size() - more.size()));
+        var named = more.size() > 2 && more.getFirst().equalsIgnoreCase("on") ? 2 : 0;
+        words.addAll(more.subList(0, named));
+        rest.cluster().ifPresent(cluster -> words.add("on " + cluster));
+        words.add("because");
+        words.addAll(more.subList(named, more.size()));
+        return no("A reason goes after `because`.", "Say `" + String.join(" ", words) + "`.");
     }
 
     private static Ask.Argument argument(Phrase.Kind kind, String word) {
@@ -311,8 +344,14 @@ public final class Grammar {
         return Suggestion.closest(text, commands.stream().map(Command::phrase).toList());
     }
 
+    /// A plan for a disaster is never guessed from another verb.
     private String suggestion(String text) {
-        return closest(text).map(usage -> "Did you mean `" + usage + "`?").orElse("Say `help` for what I understand.");
+        return closest(text)
+                .filter(usage -> !usage.contains(" cluster from ")
+                        || text.contains(" cl")
+                        || Suggestion.isSlip(text.split(" ", 2)[0], usage.split(" ", 2)[0]))
+                .map(usage -> "Did you mean `" + usage + "`?")
+                .orElse("Say `help` for what I understand.");
     }
 
     private static ParsedCommand.NotUnderstood no(String why, String instead) {

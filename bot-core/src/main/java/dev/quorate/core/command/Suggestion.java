@@ -63,4 +63,8 @@ public final class Suggestion {
     private static boolean isSwapped(String from, int i, String to, int j) {
         return i > 1 && j > 1 && from.charAt(i - 1) == to.charAt(j - 2) && from.charAt(i - 2) == to.charAt(j - 1);
     }
+
+    static boolean isSlip(String typed, String word) {
+        return edits(typed, word) <= 1;
+    }
 }

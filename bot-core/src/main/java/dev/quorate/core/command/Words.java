@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// after all else. Commas part words like blanks. The reason keeps its case and blanks; everything else is
 /// compared in lower case.
 record Words(List<String> words, Optional<String> cluster, Optional<String> reason) {
-    private static final int LONGEST = 2000;
+    static final int LONGEST = 2000;
     private static final String BECAUSE = "because";
     private static final String QUOTES = "\"'`\u201c\u201d\u201e\u2018\u2019\u201a\u00ab\u00bb";
     private static final Pattern URL = Pattern.compile("(?i)https?://([^/]+)/?");
@@ -47,7 +47,7 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
         while (start < end && QUOTES.indexOf(word.charAt(start)) >= 0) {
             start++;
         }
-        while (start < end && (QUOTES + ".!").indexOf(word.charAt(end - 1)) >= 0) {
+        while (start < end && (QUOTES + ".!\u2026").indexOf(word.charAt(end - 1)) >= 0) {
             end--;
         }
         return inner(PORT_OF_ETCD, inner(BRACKETS, inner(URL, word.substring(start, end))));

@@ -127,6 +127,8 @@ final class ChannelSender<M> {
                     Notice.PlanPreviewed _,
                     Notice.Refused _,
                     Notice.Answered _,
+                    Notice.Offered _,
+                    Notice.AlreadyAsked _,
                     Notice.Broken _ -> waiting.addLast(new Item.Line(entry));
         }
     }

@@ -22,17 +22,12 @@ public interface ChatClient<M> {
     /// What stands there of ours and is not older than `since`: in the thread, or at the channel's top level.
     Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since);
 
-    /// Whether all of these messages of ours stand there, in the thread or as its root, so that people can read them.
     default Result<Boolean> stand(String channel, Optional<String> thread, List<String> ids) {
-        return switch (readBack(channel, thread, Instant.EPOCH)) {
-            case Result.Done<List<Ours>>(var there) ->
-                new Result.Done<>(there.stream().map(Ours::id).toList().containsAll(ids));
-            case Result.Later<List<Ours>>(var pause) -> new Result.Later<>(pause);
-            case Result.Unreached<List<Ours>>(var why) -> new Result.Unreached<>(why);
-            case Result.Unknown<List<Ours>>(var why) -> new Result.Unknown<>(why);
-            case Result.Refused<List<Ours>>(var error, var whatToDo, var reach) ->
-                reach == Result.Reach.THREAD ? new Result.Done<>(false) : new Result.Refused<>(error, whatToDo, reach);
-        };
+        var found = readBack(channel, thread, Instant.EPOCH)
+                .map(there -> there.stream().map(Ours::id).toList().containsAll(ids));
+        return found instanceof Result.Refused<Boolean> no && no.reach() == Result.Reach.THREAD
+                ? new Result.Done<>(false)
+                : found;
     }
 
     /// - `broadcast`: a reply in a thread that the channel is shown too

@@ -1,6 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.run.Place;
+import java.time.Instant;
 import java.util.Optional;
 
 /// What one chat is called, how fast it may be spoken to, and what its places mean.
@@ -12,6 +13,11 @@ public interface Dialect {
     String name();
 
     Limits limits();
+
+    /// Whether edits of this message count against a small limit of their own. They get a tenth of the pace.
+    default boolean isOld(String message, Instant now) {
+        return false;
+    }
 
     /// Empty for a place that nobody spoke from: a room, or one of another chat.
     Optional<Asked> asked(Place place);

@@ -31,7 +31,9 @@ final class FallbackText {
                     Notice.PlanPreviewed _,
                     Notice.HostLines _,
                     Notice.HostSpill _,
-                    Notice.Answered _ -> "There is an answer that does not get through.";
+                    Notice.Answered _,
+                    Notice.Offered _,
+                    Notice.AlreadyAsked _ -> "There is an answer that does not get through.";
         };
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.delivery;
 
 import dev.quorate.core.delivery.LogText.Piece;
 import dev.quorate.core.layout.HostJournal;
+import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox.OutboxEntry;
 import dev.quorate.core.run.Mark;
@@ -12,7 +13,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The journal of a host during one attempt at a step. Of its lines only the last are kept here: the outbox entries
@@ -30,6 +33,7 @@ final class HostLog {
     private final List<String> first = new ArrayList<>();
     private final Deque<String> last = new ArrayDeque<>();
     private final List<String> remarks = new ArrayList<>();
+    private final Map<String, String> errors = new LinkedHashMap<>();
     private final Instant begun;
     private Instant newest;
     private long lines;
@@ -87,6 +91,8 @@ final class HostLog {
             var hidden = last.removeFirst();
             if (Remark.is(hidden) && remarks.size() < MOST_REMARKS) {
                 remarks.add(hidden);
+            } else if (errors.size() < MOST_REMARKS && HostOutput.isError(hidden)) {
+                errors.putIfAbsent(HostOutput.kind(hidden), hidden);
             }
         }
     }
@@ -125,9 +131,10 @@ final class HostLog {
         return some.subList(Math.max(0, some.size() - SHOWN), some.size());
     }
 
-    /// The first and the last, or all. Between them what is missing, in our words.
+    /// The first and the last, or all. Between them errors, and what is missing, in our words.
     List<String> some() {
         var some = new ArrayList<>(first);
+        some.addAll(errors.values());
         some.addAll(remarks);
         if (left > 0) {
             some.add(Remark.of(left + " lines came that were not kept; read them on the host"));

@@ -13,9 +13,15 @@ public record Limits(Rate posts, Rate updates, Rate looks, Rate uploads, long la
     public record Rate(Duration each, int allowance) {}
 
     /// What all channels of a chat share.
-    record Shared(Pace updates, Pace looks, Pace uploads) {
+    record Shared(Pace updates, Pace oldUpdates, Pace looks, Pace uploads) {
         static Shared of(Limits limits) {
-            return new Shared(new Pace(limits.updates()), new Pace(limits.looks()), new Pace(limits.uploads()));
+            return new Shared(
+                    new Pace(limits.updates()),
+                    new Pace(new Rate(
+                            limits.updates().each().multipliedBy(10),
+                            limits.updates().allowance())),
+                    new Pace(limits.looks()),
+                    new Pace(limits.uploads()));
         }
     }
 }

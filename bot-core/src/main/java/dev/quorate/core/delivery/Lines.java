@@ -6,11 +6,14 @@ import dev.quorate.core.delivery.Sender.Stands;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunState;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +32,10 @@ final class Lines<M> {
     private final Rendering<M> rendering;
     private final BacklogReport<M> late;
     private final String chat;
+    private final DeliveryContext<M> context;
     private final AlsoRemember also;
+
+    private final Map<Long, List<String>> called = new HashMap<>();
 
     /// The first message stands, and its file does not yet.
     private Optional<Stands> standing = Optional.empty();
@@ -46,6 +52,7 @@ final class Lines<M> {
         rendering = context.rendering();
         chat = context.dialect().name();
         this.late = late;
+        this.context = context;
         this.also = also;
     }
 
@@ -211,18 +218,40 @@ final class Lines<M> {
         standing = Optional.empty();
         refused = Optional.empty();
         goesAlone = false;
+        numbers.forEach(called::remove);
         settled.entries(entries);
         return sender.now();
     }
 
     private Rendered<M> rendered(OutboxEntry entry) {
+        var calls = calls(entry);
         try {
-            return rendering.line(notice(entry));
+            return rendering.line(notice(entry), entry.at(), calls);
         } catch (RuntimeException e) {
             LOG.error("letter {} cannot be laid out", entry.number(), e);
             return new Rendered<>(
                     rendering.words(FallbackText.first(notice(entry).text())), Optional.empty());
         }
+    }
+
+    /// Whoever asked and approved is called when the run needs a person or ends.
+    private List<String> calls(OutboxEntry entry) {
+        if (!(notice(entry) instanceof Notice.RunChanged(var run, _, var state, _))
+                || !(state.over() || state == RunState.NEEDS_PERSON)) {
+            return List.of();
+        }
+        return called.computeIfAbsent(entry.number(), _ -> {
+            var entries = context.journal().entries(run);
+            return Stream.concat(
+                            threads.asker(run).stream(),
+                            entries.isEmpty()
+                                    ? Stream.empty()
+                                    : Progress.of(entries)
+                                            .peopleIn(context.dialect().chat())
+                                            .stream())
+                    .distinct()
+                    .toList();
+        });
     }
 
     private static Notice notice(OutboxEntry entry) {

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Who is called for a card, in its thread: those who may approve once when it opens and once more when half of
-/// the time is gone, and the one who asked when it expires. Nothing else mentions anybody.
+/// the time is gone.
 final class Mentions<M> {
     private static final Logger LOG = LoggerFactory.getLogger(Mentions.class);
 
@@ -55,16 +55,7 @@ final class Mentions<M> {
                         ? Optional.empty()
                         : once("called", card, () -> rendering.call(card, members), Key.of(entry, "call"), written);
             }
-            case EXPIRED ->
-                asker.isEmpty()
-                        ? Optional.empty()
-                        : once(
-                                "expired",
-                                card,
-                                () -> rendering.expired(card, asker.get()),
-                                Key.of(entry, "expired"),
-                                written);
-            case RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DONE, FAILED, DENIED, VOID -> Optional.empty();
+            case EXPIRED, RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DONE, FAILED, DENIED, VOID -> Optional.empty();
         };
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,11 @@ public interface Rendering<M> {
 
     /// A notice as a message of its own, and a file where that cannot hold everything.
     Rendered<M> line(Notice notice);
+
+    /// The same in a run's thread, with when it happened and whom it calls.
+    default Rendered<M> line(Notice notice, Instant at, List<String> calls) {
+        return line(notice);
+    }
 
     /// Both in one message, each still lines of its own; empty where that would be too long.
     Optional<M> joined(M first, M next);
@@ -39,9 +45,6 @@ public interface Rendering<M> {
     M call(Card card, List<String> members);
 
     M reminder(Card card, List<String> members);
-
-    /// Tells the one who asked that nobody approved in time.
-    M expired(Card card, String asker);
 
     /// A sentence of our own.
     M words(String text);

@@ -1,6 +1,7 @@
 package dev.quorate.core.delivery;
 
 import java.time.Duration;
+import java.util.function.Function;
 
 /// How a call to a chat ended. A failure to answer is a value too: what follows differs for each.
 public sealed interface Result<T> {
@@ -30,5 +31,20 @@ public sealed interface Result<T> {
         CHANNEL,
         /// Everything with this token.
         ACCOUNT
+    }
+
+    /// The next call, if this one was done.
+    default <R> Result<R> then(Function<T, Result<R>> next) {
+        return switch (this) {
+            case Done<T>(var value) -> next.apply(value);
+            case Later<T>(var pause) -> new Later<>(pause);
+            case Unreached<T>(var why) -> new Unreached<>(why);
+            case Unknown<T>(var why) -> new Unknown<>(why);
+            case Refused<T>(var error, var whatToDo, var reach) -> new Refused<>(error, whatToDo, reach);
+        };
+    }
+
+    default <R> Result<R> map(Function<T, R> change) {
+        return then(value -> new Done<>(change.apply(value)));
     }
 }

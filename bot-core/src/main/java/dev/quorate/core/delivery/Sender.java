@@ -20,6 +20,7 @@ final class Sender<M> {
     record Stands(String id, Key key, boolean wasFound) {}
 
     private final ChatClient<M> api;
+    private final Dialect dialect;
     private final Clock clock;
     private final Clock steady;
     private final Limits.Shared limits;
@@ -31,6 +32,7 @@ final class Sender<M> {
 
     Sender(DeliveryContext<M> context, String channel) {
         api = new LeaderOnlyClient<>(context.api(), context.outbox()::isOurs);
+        dialect = context.dialect();
         clock = context.clock();
         steady = clock.steady();
         limits = context.limits();
@@ -115,10 +117,11 @@ final class Sender<M> {
 
     /// An edit is the whole message anew: made twice, it is made once.
     Go<String> update(String id, Supplier<M> message, int reserve, Instant written) {
-        if (!limits.updates().take(now(), reserve)) {
-            return new Go.NotYet<>(limits.updates().freeAt(now(), reserve));
+        var pace = dialect.isOld(id, wall()) ? limits.oldUpdates() : limits.updates();
+        if (!pace.take(now(), reserve)) {
+            return new Go.NotYet<>(pace.freeAt(now(), reserve));
         }
-        var edited = judged(api.update(channel, id, message.get()), limits.updates(), written);
+        var edited = judged(api.update(channel, id, message.get()), pace, written);
         if (edited instanceof Go.Never<String>(var no) && no.reach() != Result.Reach.UNCLEAR) {
             recentlySent.isGone(id);
         }
@@ -203,7 +206,7 @@ final class Sender<M> {
             case Result.Later<T>(var pause) -> {
                 reach.answered(wall());
                 pace.hold(now.plus(pause));
-                yield new Go.NotYet<>(pace == posts ? reach.rest(now, pause) : now.plus(pause));
+                yield new Go.NotYet<>(now.plus(pause));
             }
             case Result.Unreached<T>(var why) -> new Go.NotYet<>(reach.failed(now, wall(), why));
             case Result.Unknown<T>(var why) -> new Go.NotYet<>(reach.failed(now, wall(), why));

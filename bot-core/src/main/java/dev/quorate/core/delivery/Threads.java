@@ -62,7 +62,12 @@ final class Threads {
             case Notice.HostSpill spill -> Optional.of(spill.last().run());
             case Notice.HealthSeen health ->
                 health.run().isEmpty() ? Optional.empty() : Optional.of(new RunId(health.run()));
-            case Notice.PlanPreviewed _, Notice.Refused _, Notice.Answered _, Notice.Broken _ -> Optional.empty();
+            case Notice.PlanPreviewed _,
+                    Notice.Refused _,
+                    Notice.Answered _,
+                    Notice.Offered _,
+                    Notice.AlreadyAsked _,
+                    Notice.Broken _ -> Optional.empty();
         };
     }
 

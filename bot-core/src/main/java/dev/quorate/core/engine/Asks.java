@@ -21,6 +21,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +66,30 @@ final class Asks {
         switch (plan(wanted, person.map(Person::name).orElse("nobody"), queue)) {
             case Refusal refusal -> tell(incoming, refusal);
             case Plan plan when wanted.preview() -> preview(incoming, plan);
-            case Plan plan -> ledger.propose(request(plan, incoming), incoming.place(), mirrors(queue, incoming));
+            case Plan plan -> propose(incoming, plan, queue);
         }
     }
 
-    private Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
+    private synchronized void propose(Incoming incoming, Plan plan, RunQueue queue) {
+        ledger.open(queue.name()).stream()
+                .filter(run -> run.state() == RunState.WAITING
+                        && run.request().isOpen(parts.clock().now())
+                        && isSame(run.request().plan(), plan))
+                .filter(run -> run.places().stream()
+                        .anyMatch(place -> place.room().equals(incoming.place().room())))
+                .findFirst()
+                .ifPresentOrElse(
+                        run -> notifier.tell(
+                                incoming.place(), new Notice.AlreadyAsked(Card.of(run, endpointChooser.via(run)))),
+                        () -> ledger.propose(request(plan, incoming), incoming.place(), mirrors(queue, incoming)));
+    }
+
+    /// The title names the member, however it was typed. A plan for a cluster that has changed since would be void.
+    private static boolean isSame(Plan waiting, Plan asked) {
+        return waiting.title().equals(asked.title()) && waiting.fingerprint().equals(asked.fingerprint());
+    }
+
+    Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
         var runbook = parts.runbooks().stream()
                 .filter(known -> known.name().equals(wanted.runbook()))
                 .findFirst()

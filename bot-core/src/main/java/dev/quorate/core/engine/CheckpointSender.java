@@ -38,9 +38,10 @@ final class CheckpointSender {
         notices.forEach(notice -> witness.log().accept(notice.text()));
     }
 
-    /// Where the run is shown, its last line says the same.
+    /// On a console that shows the run, its last line says the same.
     private List<Place> places(Progress run) {
-        var shown = run.places().stream().map(Place::room).toList();
+        var shown =
+                run.places().stream().filter(notifier::isLive).map(Place::room).toList();
         return witness.rooms().stream()
                 .filter(room -> !shown.contains(room))
                 .map(room -> new Place(room, ""))

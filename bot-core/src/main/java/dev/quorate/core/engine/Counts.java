@@ -2,7 +2,6 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Incoming;
 
 /// Whether something that was said still counts when a bot hears it late, or a second time.
@@ -15,7 +14,7 @@ enum Counts {
     AT_ONCE_ONLY;
 
     static Counts of(Grammar grammar, Incoming incoming) {
-        return grammar.parse(Escaped.line(incoming.text())) instanceof ParsedCommand.Control control
+        return Guide.understood(grammar, incoming) instanceof ParsedCommand.Control control
                 ? control.order() == ParsedCommand.Order.STOP ? ALWAYS : AT_ONCE_ONLY
                 : ONCE;
     }

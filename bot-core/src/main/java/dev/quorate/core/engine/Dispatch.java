@@ -1,8 +1,6 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
-import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
@@ -16,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class Dispatch {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatch.class);
 
-    private final Grammar grammar;
+    private final Guide guide;
     private final Notifier notifier;
     private final MessageFilter filter;
     private final ApproverCheck approverCheck;
@@ -27,7 +25,7 @@ final class Dispatch {
     private final Orders orders;
 
     Dispatch(
-            Grammar grammar,
+            Guide guide,
             Notifier notifier,
             MessageFilter filter,
             ApproverCheck approverCheck,
@@ -36,7 +34,7 @@ final class Dispatch {
             Rechecks rechecks,
             Votes votes,
             Orders orders) {
-        this.grammar = grammar;
+        this.guide = guide;
         this.notifier = notifier;
         this.filter = filter;
         this.approverCheck = approverCheck;
@@ -48,7 +46,7 @@ final class Dispatch {
     }
 
     Counts counts(Incoming incoming) {
-        return Counts.of(grammar, incoming);
+        return Counts.of(guide.grammar(), incoming);
     }
 
     /// Whether it is a `stop` to a run that goes on, and that nobody has stopped yet.
@@ -66,13 +64,13 @@ final class Dispatch {
     }
 
     private ParsedCommand heard(Incoming incoming) {
-        return grammar.parse(Escaped.line(incoming.text()));
+        return Guide.understood(guide.grammar(), incoming);
     }
 
     /// Throws a JournalException where the record fails: then nobody knows what of it was done.
     void answer(Incoming incoming) throws InterruptedException {
         try {
-            var heard = heard(incoming);
+            var heard = guide.askedAgain(incoming).orElseGet(() -> heard(incoming));
             if (filter.isTalk(incoming, heard)) {
                 return;
             }
@@ -118,7 +116,10 @@ final class Dispatch {
 
     private void dispatch(Incoming incoming, ParsedCommand heard) throws InterruptedException {
         switch (heard) {
-            case ParsedCommand.NotUnderstood(var refusal, _) -> refuse(incoming, refusal);
+            case ParsedCommand.NotUnderstood strange -> guide.answer(incoming, strange);
+            case ParsedCommand.Question(var kind, _, var word)
+            when kind == ParsedCommand.Kind.HELP && word.isEmpty() && incoming.manner() != Incoming.Manner.PRIVATE ->
+                guide.help(incoming);
             case ParsedCommand.Question question -> answers.answer(incoming, question);
             case ParsedCommand.Wanted wanted -> asks.ask(incoming, wanted);
             case ParsedCommand.Recheck(var plan) -> rechecks.recheck(incoming, plan);

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Candidate;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.Offer;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Phrase;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -92,6 +94,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final Ledger ledger;
     private final Rooms rooms;
     private final Votes votes;
+    private final People people;
     private final Dispatch dispatch;
     private final Throttle throttle;
     private final Deliveries deliveries;
@@ -122,8 +125,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
         completion = new Completion(grammar, rooms, ledger);
         var expiry = new Expiry(clock);
         votes = new Votes(rooms, ledger, notifier, parts.people(), approverCheck, expiry, clock);
+        people = parts.people();
+        var asks = new Asks(parts, rooms, ledger, notifier, endpointChooser);
         dispatch = new Dispatch(
-                grammar,
+                new Guide(grammar, rooms, ledger, notifier, asks),
                 notifier,
                 new MessageFilter(rooms, parts.people()),
                 approverCheck,
@@ -135,7 +140,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                         parts.people(),
                         parts.store().sightings(),
                         clock),
-                new Asks(parts, rooms, ledger, notifier, endpointChooser),
+                asks,
                 new Rechecks(rooms, ledger, notifier, clock),
                 votes,
                 new Orders(rooms, ledger, notifier, parts.people(), approverCheck, expiry, clock));
@@ -243,6 +248,20 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// - `cluster`: the one that was filled in beside it
     public List<Candidate> candidates(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
         return completion.fitting(kind, room, cluster, typed);
+    }
+
+    /// The clusters that have a room in this account's chat, each with its open plans and runs. None for a stranger.
+    public SequencedMap<String, List<Card>> overview(People.Account account) {
+        var clusters = new LinkedHashMap<String, List<Card>>();
+        rooms.queues().stream()
+                .filter(queue -> people.whois(account).isPresent()
+                        && queue.roomIn(account.chat()).isPresent())
+                .forEach(queue -> clusters.put(
+                        queue.name().value(),
+                        ledger.open(queue.name()).stream()
+                                .map(run -> Card.of(run, via(run)))
+                                .toList()));
+        return clusters;
     }
 
     /// Tells every configured room.

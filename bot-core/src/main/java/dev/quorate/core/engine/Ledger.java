@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.ThreadLines;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.Entry;
@@ -111,7 +112,19 @@ final class Ledger {
             told.addAll(endpointChooser.notices(entry.event(), after, end));
             attested.addAll(checkpoints.notices(after, end));
             return Stream.concat(
-                            notifier.letters(after.places(), told).stream(),
+                            after.places().stream()
+                                    .flatMap(place -> notifier
+                                            .letters(
+                                                    List.of(place),
+                                                    notifier.isLive(place)
+                                                            ? told
+                                                            : ThreadLines.of(
+                                                                    entry.event(),
+                                                                    open.getOrDefault(entry.run(), after),
+                                                                    after,
+                                                                    place.chat(),
+                                                                    told))
+                                            .stream()),
                             checkpoints.letters(after, attested).stream())
                     .toList();
         });
@@ -198,6 +211,17 @@ final class Ledger {
                 .filter(progress ->
                         clusters.contains(progress.request().plan().ask().cluster()))
                 .toList();
+    }
+
+    /// The newest run of these clusters whose plan's digest begins so, also one that is over.
+    Optional<Progress> recorded(String digest, Collection<ClusterName> clusters) {
+        var brief = "-" + digest.substring(0, Math.min(8, digest.length()));
+        return clusters.stream()
+                .flatMap(cluster -> journal.runs(cluster).stream())
+                .filter(run -> run.value().contains(brief))
+                .map(this::progress)
+                .filter(run -> run.digest().startsWith(digest))
+                .findFirst();
     }
 
     /// The ids that the cluster may have: the one that it had when it was last planned for. A plan that makes it anew

@@ -49,6 +49,13 @@ final class Notifier {
         return chats.get(place.chat()) instanceof ChatPort.Live;
     }
 
+    /// Whether somebody there reads the run's own lines. A script reads its thread only; people read their room.
+    boolean shows(Progress run, Place place) {
+        return run.places().stream()
+                .anyMatch(shown ->
+                        isLive(place) ? shown.equals(place) : shown.room().equals(place.room()));
+    }
+
     /// Whether a chat of ours has this place.
     boolean serves(Place place) {
         return chats.containsKey(place.chat());
@@ -140,6 +147,11 @@ final class Notifier {
             }
             case ChatPort other -> throw neither(other);
         }
+    }
+
+    /// With a button for each command, where the chat has buttons.
+    void offer(Place place, Notice notice, List<String> commands) {
+        tell(place, isLive(place) || commands.isEmpty() ? notice : new Notice.Offered(notice.text(), commands));
     }
 
     /// Whoever sits here has it. A store that does not take it for the others ends this bot's lead with that, so what

@@ -231,7 +231,7 @@ final class Orders {
             tell(incoming, no("The votes in my record do not permit this run any more.", "Ask for a new plan."));
             return;
         }
-        if (!run.places().contains(incoming.place())) {
+        if (!notifier.shows(run, incoming.place())) {
             notifier.tell(
                     incoming.place(),
                     new Notice.RunChanged(run.run(), run.digest().brief(), state, "heard: " + word(order)));

@@ -7,6 +7,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.CardText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
@@ -22,10 +23,8 @@ import java.util.function.BiConsumer;
 /// Votes on posted plans. One at a time, so that two last votes cannot both start a run; each is journaled
 /// before it has any effect, and each refusal is journaled once with its reason.
 ///
-/// A refusal of a vote is an event of its run like any other, so each room where the run is shown is told
-/// it once, also those of other chats: whoever watches over a plan is to see who tried what. The voter
-/// alone gets an answer where they spoke, and nowhere else. What was said about no plan is an answer only,
-/// and no event.
+/// The voter alone is told of a refusal where they spoke. Terminals and the run's other chats see who tried what.
+/// What was said about no plan is an answer only, and no event.
 final class Votes {
     private final Rooms rooms;
     private final Ledger ledger;
@@ -57,6 +56,13 @@ final class Votes {
         var run = waiting(incoming, said.plan());
         var facts = run.map(plan -> approverCheck.facts(plan, rooms.of(plan), incoming))
                 .orElseGet(() -> approverCheck.facts(incoming, Optional.of("its card is on its way")));
+        approve(incoming, said, facts);
+    }
+
+    private synchronized void approve(Incoming incoming, ParsedCommand.Approve said, Facts facts) {
+        if (toldCounted(incoming, said.plan())) {
+            return;
+        }
         onPlan(
                 incoming,
                 said.plan(),
@@ -117,7 +123,7 @@ final class Votes {
             } else {
                 ledger.append(
                         progress.run(), new RunEvent.Closed(RunState.DENIED, person.name() + " withdrew the plan."));
-                if (!progress.places().contains(incoming.place())) {
+                if (!notifier.shows(progress, incoming.place())) {
                     notifier.tell(
                             incoming.place(),
                             new Notice.Answered("Plan " + progress.digest() + " is withdrawn.", Notice.Audience.ASKER));
@@ -208,6 +214,9 @@ final class Votes {
             Incoming incoming, String digest, Facts facts, BiConsumer<Progress, Person> decision) {
         expire();
         var here = ledger.named(digest, rooms.clusters(incoming));
+        if (here.isEmpty() && toldOver(incoming, digest)) {
+            return;
+        }
         if (here.size() != 1) {
             tell(
                     incoming,
@@ -248,6 +257,42 @@ final class Votes {
         } else {
             decision.accept(progress, person.get());
         }
+    }
+
+    private boolean toldOver(Incoming incoming, String digest) {
+        var over = ledger.recorded(digest, rooms.clusters(incoming))
+                .filter(run -> run.state().over());
+        over.ifPresent(run -> {
+            var next = run.state() == RunState.EXPIRED || run.state() == RunState.VOID
+                    ? "ask again " + run.digest().brief()
+                    : "status";
+            notifier.offer(
+                    incoming.place(),
+                    new Notice.Refused(
+                            new Refusal(
+                                    Eligibility.NOT_COUNTED,
+                                    "Plan " + run.digest().brief() + " is "
+                                            + run.state().word() + " since " + CardText.clock(run.updated()) + ".",
+                                    "Say `" + next + "`."),
+                            Notice.Audience.ASKER),
+                    List.of(next));
+        });
+        return over.isPresent();
+    }
+
+    /// A double click. It changes nothing and is no event.
+    private boolean toldCounted(Incoming incoming, String digest) {
+        var counted = !notifier.isLive(incoming.place())
+                && ledger.named(digest, rooms.clusters(incoming)).stream()
+                        .filter(run -> run.state() == RunState.RUNNING)
+                        .flatMap(run -> run.votes().stream())
+                        .anyMatch(vote -> vote instanceof Vote.Yes
+                                && vote.account().equals(incoming.account().toString()));
+        if (counted) {
+            notifier.tell(
+                    incoming.place(), new Notice.Answered("Yes, your approval is counted.", Notice.Audience.ASKER));
+        }
+        return counted;
     }
 
     private void cast(Incoming incoming, Progress progress, Person person, Vote vote, Facts facts) {
@@ -297,7 +342,7 @@ final class Votes {
 
     /// Said last: if it cannot be said, what follows from the vote has happened all the same.
     private void confirm(Incoming incoming, Progress progress, Vote vote) {
-        if (!progress.places().contains(incoming.place())) {
+        if (!notifier.shows(progress, incoming.place())) {
             notifier.tell(
                     incoming.place(),
                     new Notice.VoteCast(
@@ -317,7 +362,9 @@ final class Votes {
     /// The voter hears it where they spoke, too; and there only, if the run has ended meanwhile.
     private void refuse(Incoming incoming, Progress progress, String name, Refusal refusal) {
         var event = new RunEvent.VoteRefused(name, incoming.account().toString(), refusal);
-        if (ledger.hear(progress.run(), event).isEmpty() || !progress.places().contains(incoming.place())) {
+        if (ledger.hear(progress.run(), event).isEmpty()
+                || !notifier.isLive(incoming.place())
+                || !progress.places().contains(incoming.place())) {
             tell(incoming, refusal);
         }
     }

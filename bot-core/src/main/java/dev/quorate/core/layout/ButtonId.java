@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.command.Colloquial;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -13,13 +14,16 @@ public enum ButtonId {
     APPROVE_AFTER_READING("approve-after-reading"),
     /// Asks for the reason first.
     DENY("deny"),
-    /// Posts the whole plan.
+    /// Shows the whole plan to the one who pressed.
     PLAN("plan"),
     RECHECK("recheck"),
     STOP("stop"),
     RESUME("resume"),
     RETRY("retry"),
     ABORT("abort");
+
+    /// Begins the id of a button that belongs to no card and says the rest of its id.
+    public static final String SAY = "say:";
 
     private final String id;
 
@@ -30,6 +34,14 @@ public enum ButtonId {
     /// Empty for a button that is not ours.
     public static Optional<ButtonId> of(String id) {
         return Arrays.stream(values()).filter(button -> button.id.equals(id)).findFirst();
+    }
+
+    /// Empty for any other button.
+    public static Optional<String> said(String id) {
+        return Optional.of(id)
+                .filter(one -> one.startsWith(SAY))
+                .map(one -> one.substring(SAY.length()))
+                .filter(Colloquial::mayBeButton);
     }
 
     public String id() {

@@ -28,7 +28,8 @@ public final class Choices {
                         new Choice(ButtonId.DENY, "Deny plan", Weight.DANGER),
                         new Choice(ButtonId.PLAN, "Show plan", Weight.PLAIN),
                         new Choice(ButtonId.RECHECK, "Re-check cluster", Weight.PLAIN));
-            case RUNNING -> List.of(new Choice(ButtonId.STOP, "Stop run", Weight.DANGER));
+            case RUNNING ->
+                card.now().stopping() ? List.of() : List.of(new Choice(ButtonId.STOP, "Stop run", Weight.DANGER));
             case STOPPED -> List.of(new Choice(ButtonId.RESUME, "Resume run", Weight.PRIMARY), ABORT);
             case NEEDS_PERSON -> List.of(new Choice(ButtonId.RETRY, "Retry step", Weight.PRIMARY), ABORT);
             case PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID -> List.of();

@@ -63,6 +63,9 @@ public final class Headline {
         if (card.mark().isBack()) {
             return "Taking back step " + Math.max(1, card.mark().step()) + " of " + steps(card);
         }
+        if (card.now().stopping()) {
+            return "Stopping after " + step(card);
+        }
         return card.verified() >= steps(card) ? "Running, all " + steps(card) + " steps done" : "Running " + step(card);
     }
 

@@ -5,8 +5,11 @@ import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Remark;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Lines of a host's journal. They stand behind a gutter, in messages of their own, so that none of them
 /// can pass for something the bot says.
@@ -15,8 +18,10 @@ import java.util.Optional;
 public final class HostOutput {
     static final int LINE = 240;
     private static final int LIVE = 15;
-    private static final int HEAD = 8;
-    private static final int TAIL = 12;
+    private static final int MOST_ERRORS = 6;
+    private static final Pattern ERROR =
+            Pattern.compile("\"level\":\"(error|fatal|panic)\"| [EC] \\| |^panic: |Failed (to|with) |status=[1-9]");
+    private static final int TAIL = 4;
     private static final int LIVE_ROOM = 2_600;
     private static final int OMITTED = 60;
     private static final int MOST_REMARKS = 3;
@@ -33,25 +38,43 @@ public final class HostOutput {
         return Sheet.heard(heading(heading), shown, Optional.empty());
     }
 
-    /// What stays when the step has ended: head and tail, and a file with every line.
+    /// What stays when the step has ended: its errors, its end, and a file with every line.
     public static Sheet excerpt(Notice.HostLines about, List<String> all, Budget budget) {
         var sheet = excerpt(about, all, all.size(), budget);
         return new Sheet(sheet.lines(), sheet.columns(), true, Optional.of(log(about, all)));
     }
 
-    /// The same for a file that comes by itself. `some` are the first and the last of `total` lines, at least as
-    /// many as it shows, or all of them.
+    /// The same for a file that comes by itself. `some` are the first and the last of `total` lines, and errors in
+    /// between.
     public static Sheet excerpt(Notice.HostLines about, List<String> some, long total, Budget budget) {
-        var lines = some.stream().map(HostOutput::gutter).toList();
-        var remarks = remarks(some);
-        var shown = new ArrayList<>(headAndTail(
-                lines, Math.max(0, total - some.size()), HEAD, TAIL, budget.output() - Line.characters(remarks)));
-        shown.addAll(
-                Math.min(HEAD + 1, shown.size()),
-                remarks.stream().filter(remark -> !shown.contains(remark)).toList());
+        var shown = new ArrayList<>(remarks(some));
+        some.stream()
+                .filter(HostOutput::isError)
+                .collect(Collectors.groupingBy(HostOutput::kind, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .limit(MOST_ERRORS)
+                .forEach(alike ->
+                        shown.add(gutter(alike.getFirst()).and(alike.size() > 1 ? " (and more like it)" : "")));
+        var others = some.stream()
+                .filter(line -> !isError(line) && !Remark.is(line))
+                .map(HostOutput::gutter)
+                .toList();
+        var hasErrors = some.stream().anyMatch(HostOutput::isError);
+        shown.addAll(tail(others, TAIL, budget.output()));
         var heading = heading(about) + ": " + total + (total == 1 ? " line" : " lines") + ", whole in "
-                + fileName(about) + ".";
-        return Sheet.heard(heading(heading), shown, Optional.empty());
+                + fileName(about) + "." + (hasErrors ? " Errors first:" : total > shown.size() ? " Its end:" : "");
+        return Sheet.heard(heading(heading), within(shown, budget.output()), Optional.empty());
+    }
+
+    /// By the levels of etcd's two log formats, and systemd's words for a failure.
+    public static boolean isError(String line) {
+        return ERROR.matcher(line).find();
+    }
+
+    /// The same for lines that differ in their numbers only.
+    public static String kind(String line) {
+        return line.replaceAll("\\d+", "");
     }
 
     /// What is missing must be seen, also where it stands among lines that are omitted.

@@ -1,18 +1,28 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.notice.Escaped;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// One line to be read, in pieces of one style each; every piece is made inert as it comes in.
 public record Line(List<Span> spans) {
     public enum Style {
         PLAIN,
         BOLD,
-        CODE
+        CODE,
+        /// A chat shows it in the reader's own time zone, as the time of day or as "in 15 minutes".
+        TIME,
+        RELATIVE
     }
 
-    public record Span(String text, Style style) {}
+    /// `second` is the moment of a time, since 1970.
+    public record Span(String text, Style style, long second) {
+        public Span(String text, Style style) {
+            this(text, style, 0);
+        }
+    }
 
     public Line {
         spans = List.copyOf(spans);
@@ -30,12 +40,25 @@ public record Line(List<Span> spans) {
         return with(text, Style.PLAIN);
     }
 
+    public Line and(Line more) {
+        return new Line(Stream.concat(spans.stream(), more.spans.stream()).toList());
+    }
+
     public Line andBold(String text) {
         return with(text, Style.BOLD);
     }
 
     public Line andCode(String text) {
         return with(text, Style.CODE);
+    }
+
+    public Line andTime(Instant at) {
+        return and(new Line(List.of(new Span(Times.clock(at), Style.TIME, at.getEpochSecond()))));
+    }
+
+    /// `words` are for a chat that cannot count down.
+    Line andRelative(Instant at, String words) {
+        return and(new Line(List.of(new Span(words, Style.RELATIVE, at.getEpochSecond()))));
     }
 
     /// What stands between two backticks is code, as the core writes what people may say.
@@ -47,6 +70,22 @@ public record Line(List<Span> spans) {
             line = open ? line.and("`" + parts[at]) : line.with(parts[at], at % 2 == 1 ? Style.CODE : Style.PLAIN);
         }
         return line;
+    }
+
+    /// For chats that make a link of every URL outside of code.
+    public Line withUrlsAsCode() {
+        var parted = new ArrayList<Span>();
+        for (var span : spans) {
+            var parts = span.style() == Style.PLAIN
+                    ? span.text().splitWithDelimiters("https?://[\\w.:\\[\\]-]{1,253}:\\d{1,5}", -1)
+                    : new String[] {span.text()};
+            for (var at = 0; at < parts.length; at++) {
+                if (!parts[at].isEmpty()) {
+                    parted.add(new Span(parts[at], at % 2 == 1 ? Style.CODE : span.style(), span.second()));
+                }
+            }
+        }
+        return new Line(parted);
     }
 
     /// Of all of them, each with its end.
@@ -73,7 +112,7 @@ public record Line(List<Span> spans) {
             var text = span.text().length() <= remaining - 6
                     ? span.text()
                     : Escaped.cut(span.text() + "      ", remaining);
-            kept.add(new Span(text, span.style()));
+            kept.add(new Span(text, span.style(), span.second()));
             remaining -= text.length();
             if (remaining <= 6) {
                 break;

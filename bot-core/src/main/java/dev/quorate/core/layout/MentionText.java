@@ -2,25 +2,23 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.notice.Card;
 
-/// The only lines after which anybody is mentioned. Who may approve is called once when the card opens and
-/// reminded once; who asked is told that it expired.
+/// Whoever may approve is called when the card opens, and reminded once.
 public final class MentionText {
     private MentionText() {}
 
     public static Line approvers(Card card) {
         return Line.bold(Headline.brief(card))
-                .and(" Plan " + brief(card) + " needs " + needed(card) + " until "
-                        + Times.day(card.request().expires()) + ".");
+                .and(" Plan " + brief(card) + " needs " + needed(card) + ", until ")
+                .andTime(card.request().expires())
+                .and(".");
     }
 
     public static Line reminder(Card card) {
         return Line.bold(Headline.brief(card))
                 .and(" Half of the time is gone: plan " + brief(card) + " still needs " + needed(card)
-                        + " and expires at " + Times.day(card.request().expires()) + ".");
-    }
-
-    public static Line expired(Card card) {
-        return Line.bold(Headline.brief(card)).and(" Nothing was changed. Ask again for a plan of what is true now.");
+                        + " and expires at ")
+                .andTime(card.request().expires())
+                .and(".");
     }
 
     private static String needed(Card card) {

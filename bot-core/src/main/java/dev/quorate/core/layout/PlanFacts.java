@@ -3,6 +3,7 @@ package dev.quorate.core.layout;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.ThreadLines;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.RunState;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 /// What somebody who decides must know before the steps: one idea a line.
 public final class PlanFacts {
     private static final int LONGEST = 400;
+    private static final int LATEST = 900;
     private static final int MOST_VOTES = 6;
 
     private PlanFacts() {}
@@ -19,10 +21,14 @@ public final class PlanFacts {
     public static List<Line> of(Card card) {
         var lines = new ArrayList<Line>();
         lines.add(where(card));
-        lines.addAll(risk(card));
-        lines.add(asked(card));
-        lines.add(evidence(card));
-        lines.addAll(deciding(card));
+        if (card.state() == RunState.WAITING) {
+            lines.addAll(risk(card));
+            lines.add(asked(card));
+            lines.add(evidence(card));
+            lines.addAll(deciding(card));
+        } else {
+            lines.add(asked(card));
+        }
         return lines.stream().map(line -> line.within(LONGEST)).toList();
     }
 
@@ -43,14 +49,48 @@ public final class PlanFacts {
     /// What was decided, by whom, and the latest sentence about it.
     public static List<Line> soFar(Card card) {
         var lines = new ArrayList<Line>();
-        card.votes().stream().limit(MOST_VOTES).forEach(vote -> lines.add(vote(vote)));
+        card.votes().stream()
+                .limit(MOST_VOTES)
+                .forEach(vote -> lines.add(vote(vote).within(LONGEST)));
         if (card.votes().size() > MOST_VOTES) {
             lines.add(Line.of((card.votes().size() - MOST_VOTES) + " more votes are in the thread."));
         }
-        if (card.state() != RunState.WAITING && !card.last().isBlank()) {
-            lines.add(Line.bold("Latest, " + Times.clock(card.updated()) + ": ").andMarked(card.last()));
+        if (card.state().underWay() || card.state() == RunState.DONE || card.state() == RunState.FAILED) {
+            card.now()
+                    .quorum()
+                    .ifPresent(
+                            seen -> lines.add(Line.bold("After the last step: ").and(ThreadLines.words(seen) + ".")));
         }
-        return lines.stream().map(line -> line.within(LONGEST)).toList();
+        if (hasNews(card)) {
+            lines.add(Line.bold("Latest, ")
+                    .andTime(card.updated())
+                    .and(": ")
+                    .andMarked(card.last().replace(card.now().abort(), ""))
+                    .within(LATEST));
+        }
+        if (!card.now().abort().isEmpty()) {
+            lines.add(Line.of("")
+                    .andMarked((card.state() == RunState.STOPPED
+                                    ? "`resume` goes on with the next step. "
+                                    : "`retry` looks again and repeats the step if needed. ")
+                            + card.now().abort()));
+        }
+        if (card.state().underWay()) {
+            lines.add(Line.of(card.request().asker() + " and anybody of "
+                    + card.request().rule().groups()
+                    + (card.now().abort().isEmpty() ? " can stop it." : " can decide that.")));
+        }
+        return lines;
+    }
+
+    /// An end that the heading or a vote tells is not told again.
+    private static boolean hasNews(Card card) {
+        return !card.last().isBlank()
+                && switch (card.state()) {
+                    case WAITING, DONE, EXPIRED -> false;
+                    case DENIED -> card.votes().stream().noneMatch(Vote.No.class::isInstance);
+                    case RUNNING, PAUSED, NEEDS_PERSON, STOPPED, FAILED, VOID -> true;
+                };
     }
 
     /// `2 of 3 voters healthy, 2 needed, none may fail`.
@@ -85,38 +125,40 @@ public final class PlanFacts {
         var request = card.request();
         return Line.of("Asked by ")
                 .andBold(request.asker())
-                .and(" at " + Times.clock(request.posted())
-                        + request.plan()
-                                .ask()
-                                .reason()
-                                .map(why -> " because " + why)
-                                .orElse(", no reason given")
-                        + ".");
+                .and(" at ")
+                .andTime(request.posted())
+                .and(request.plan().ask().reason().map(why -> " because " + why).orElse(", no reason given") + ".");
     }
 
     private static Line evidence(Card card) {
-        return Line.of(
-                "Evidence: measured at " + Times.clock(card.request().plan().observedAt())
-                        + (card.evidenceAge().isNegative()
+        return Line.of("Evidence: measured at ")
+                .andTime(card.request().plan().observedAt())
+                .and(
+                        card.evidenceAge().isNegative()
                                 ? " by a clock that was set back before this was posted."
-                                : ", " + Times.words(card.evidenceAge()) + " before this was posted."));
+                                : ", " + Times.words(card.evidenceAge()) + " before this was posted.");
     }
 
     private static List<Line> deciding(Card card) {
         var request = card.request();
         var rule = request.rule();
-        var wants = (rule.reason() ? " A reason must be on record." : "")
+        var wants = (Choices.wantsReason(card) ? " Whoever approves gives a reason." : "")
                 + (rule.typeClusterName() ? " Whoever approves types the name of the cluster." : "");
         var who = Line.of("May approve: anybody of "
                 + String.join(", ", rule.from().stream().sorted().toList()) + " but " + request.asker() + "." + wants);
-        var count = Line.bold("Approved by " + approvals(card) + " of " + rule.approvals() + " distinct people.");
-        return card.state() == RunState.WAITING
-                ? List.of(
-                        who,
-                        count.and(" Until " + Times.day(request.expires()) + ", "
-                                + Times.words(Duration.between(request.posted(), request.expires()))
-                                + " after it was posted."))
-                : List.of(count);
+        var missing = rule.approvals() - approvals(card);
+        return List.of(
+                who,
+                Line.bold("Needs " + missing + (approvals(card) > 0 ? " more" : "")
+                                + (missing == 1 ? " approval." : " approvals."))
+                        .and(" Expires ")
+                        .andRelative(
+                                request.expires(),
+                                Times.words(Duration.between(request.posted(), request.expires()))
+                                        + " after it was posted")
+                        .and(", at ")
+                        .andTime(request.expires())
+                        .and("."));
     }
 
     private static long approvals(Card card) {
@@ -131,10 +173,14 @@ public final class PlanFacts {
         return switch (vote) {
             case Vote.Yes yes ->
                 Line.bold("Approved by " + yes.person())
-                        .and(" at " + Times.clock(yes.at())
-                                + yes.reason().map(why -> " because " + why).orElse("") + ".");
+                        .and(" at ")
+                        .andTime(yes.at())
+                        .and(yes.reason().map(why -> " because " + why).orElse("") + ".");
             case Vote.No no ->
-                Line.bold("Denied by " + no.person()).and(" at " + Times.clock(no.at()) + " because " + no.reason());
+                Line.bold("Denied by " + no.person())
+                        .and(" at ")
+                        .andTime(no.at())
+                        .and(" because " + no.reason());
         };
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.command.Colloquial;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,13 +11,53 @@ import java.util.Optional;
 ///
 /// - `heard`: the columns are a host's. They never appear where only text is shown, such as a notification:
 ///   without their frame they could pass for something the bot says.
-public record Sheet(List<Line> lines, List<Line> columns, boolean heard, Optional<Document> file) {
+/// - `calls`: accounts that are mentioned; `buttons`: commands that a press says
+public record Sheet(
+        List<Line> lines,
+        List<Line> columns,
+        boolean heard,
+        Optional<Document> file,
+        List<String> calls,
+        List<String> buttons) {
+    private static final int MOST_CALLS = 30;
+
+    public Sheet(List<Line> lines, List<Line> columns, boolean heard, Optional<Document> file) {
+        this(lines, columns, heard, file, List.of(), List.of());
+    }
+
     public Sheet {
         lines = List.copyOf(lines);
         columns = List.copyOf(columns);
     }
 
-    static Sheet of(List<Line> lines) {
+    public Sheet calling(List<String> accounts) {
+        return new Sheet(
+                lines,
+                columns,
+                heard,
+                file,
+                accounts.stream().distinct().limit(MOST_CALLS).toList(),
+                buttons);
+    }
+
+    Sheet offering(List<String> commands) {
+        return new Sheet(
+                lines,
+                columns,
+                heard,
+                file,
+                calls,
+                commands.stream().filter(Colloquial::mayBeButton).toList());
+    }
+
+    /// With the time before its first line.
+    public Sheet at(Instant time) {
+        var timed = new ArrayList<>(lines);
+        timed.set(0, Line.of("").andTime(time).and(" ").and(lines.getFirst()));
+        return new Sheet(timed, columns, heard, file, calls, buttons);
+    }
+
+    public static Sheet of(List<Line> lines) {
         return new Sheet(lines, List.of(), false, Optional.empty());
     }
 

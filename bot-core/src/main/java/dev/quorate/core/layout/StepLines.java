@@ -29,6 +29,11 @@ public record StepLines(List<Line> lines, int hidden) {
 
     /// The same, for a chat in which a line takes more room than its letters.
     public static StepLines of(Card card, int remaining, int longest, ToIntFunction<Line> length) {
+        if (card.state().over() && card.state() != RunState.FAILED) {
+            return new StepLines(
+                    List.of(Line.of(card.state() == RunState.DONE ? "All steps are done." : "Nothing was changed.")),
+                    0);
+        }
         var full = all(card, true);
         if (count(full, remaining, longest, length) == full.size()) {
             return new StepLines(full, 0);
@@ -79,7 +84,9 @@ public record StepLines(List<Line> lines, int hidden) {
     private static List<Line> all(Card card, boolean withUndo) {
         var plan = card.request().plan();
         var lines = new ArrayList<Line>();
-        plan.remarks().forEach(remark -> lines.add(Line.bold("Note: ").andMarked(remark)));
+        plan.remarks().stream()
+                .filter(_ -> card.verified() == 0 || card.state() == RunState.STOPPED)
+                .forEach(remark -> lines.add(Line.bold("Note: ").andMarked(remark)));
         var forecast = plan.forecast();
         for (var number = 1; number <= plan.steps().size(); number++) {
             lines.add(step(card, number, forecast.row(number), withUndo));
@@ -98,14 +105,15 @@ public record StepLines(List<Line> lines, int hidden) {
             case Undo.By by -> withUndo && step.risk() != Risk.READ_ONLY ? line.and(", undo: " + by.words()) : line;
             case Undo.NotNeeded _ -> line;
         };
-        return line.and(row.after().equals(row.before()) ? ")" : "; then " + PlanFacts.quorum(row.after()) + ")");
+        return line.and(
+                row.after().equals(row.before()) || card.state() != RunState.WAITING
+                        ? ")"
+                        : "; then " + PlanFacts.quorum(row.after()) + ")");
     }
 
     /// What became of the step so far, in words.
     private static String mark(Card card, int number) {
-        if (card.state() == RunState.DONE) {
-            return "[done] ";
-        }
+
         if (card.state() == RunState.WAITING) {
             return "";
         }

@@ -1,15 +1,18 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Each kind of notice as it stands in a thread. Text is told apart from host output: lines of a host never
 /// share a message with a state.
 public final class Told {
+    private static final int MOST_LINES = 4;
     private static final int HEADING = 30;
 
     private Told() {}
@@ -21,6 +24,26 @@ public final class Told {
             case Notice.PlanPreviewed(var card) ->
                 new Sheet(
                         List.of(Line.bold(Headline.of(card))), List.of(), false, Optional.of(WholePlan.document(card)));
+            case Notice.Offered(var text, var commands) ->
+                text("", text, budget).offering(commands);
+            case Notice.AlreadyAsked(var card) ->
+                text("Asked before", notice.text(), budget)
+                        .offering(List.of(
+                                "brief " + card.request().plan().digest().brief(),
+                                "recheck " + card.request().plan().digest().brief()));
+            // Commands to type must never be cut.
+            case Notice.Refused(var refusal, _)
+            when refusal.instead().contains("\n") ->
+                columns(
+                        List.of(Line.bold("Not done: ")
+                                .andMarked(refusal.what() + " " + refusal.why())
+                                .within(budget.line() / 2)),
+                        refusal.instead()
+                                .lines()
+                                .flatMap(line -> Stream.of(line.split("`\\.?", 0)))
+                                .map(Line::of)
+                                .toList(),
+                        budget);
             case Notice.Refused(var refusal, _) ->
                 lines(
                         List.of(
@@ -29,7 +52,12 @@ public final class Told {
                                 Line.of("").andMarked(refusal.instead())),
                         budget);
             case Notice.VoteCast vote -> lines(List.of(vote(vote)), budget);
-            case Notice.RunChanged run -> lines(List.of(headed(run.text(), about(run.plan()))), budget);
+            case Notice.RunChanged run ->
+                lines(run.text().lines().limit(MOST_LINES).map(Told::headed).toList(), budget)
+                        .offering(
+                                run.state() == RunState.EXPIRED || run.state() == RunState.VOID
+                                        ? List.of("ask again " + run.plan())
+                                        : List.of());
             case Notice.StepChanged step -> lines(List.of(step(step)), budget);
             case Notice.HostLines heard -> HostOutput.excerpt(heard, heard.lines(), budget);
             case Notice.HostSpill spill -> of(spill.told(), budget);
@@ -43,21 +71,21 @@ public final class Told {
     /// The core begins with the word that the heading has already.
     private static Sheet health(Notice.HealthSeen seen, Budget budget) {
         var text = seen.text().startsWith("health: ") ? seen.text().substring("health: ".length()) : seen.text();
-        return text(seen.healthy() ? "Health is good" : "Health is not good", text, budget);
+        return text(seen.healthy() ? "All voters are healthy" : "Health is not good", text, budget);
     }
 
     private static Line vote(Notice.VoteCast vote) {
         var line = vote.counted()
                 ? Line.bold("Vote counted: ")
                 : Line.bold("Vote not counted, by ").andBold(vote.person()).andBold(": ");
-        return line.andMarked(vote.text()).and(" " + about(vote.plan()));
+        return line.andMarked(vote.text());
     }
 
     /// `Verified: step 3 of 14: ...`; the core's own sign in front of the step gives way to a word.
     private static Line step(Notice.StepChanged step) {
         var from = step.text().indexOf(step.mark().toString());
         var text = from < 0 ? step.text().strip() : step.text().substring(from);
-        return Line.bold(word(step.state()) + ": ").andMarked(text).and(" " + about(step.plan()));
+        return Line.bold(word(step.state()) + ": ").andMarked(text);
     }
 
     private static String word(Notice.StepState state) {
@@ -74,17 +102,12 @@ public final class Told {
     }
 
     /// The state, which the core writes before the first colon, stands out.
-    private static Line headed(String text, String about) {
+    private static Line headed(String text) {
         var colon = text.indexOf(": ");
-        var line = colon > 0 && colon < HEADING
+        return colon > 0 && colon < HEADING
                 ? Line.bold(text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1, colon + 1))
                         .andMarked(text.substring(colon + 1))
                 : Line.of("").andMarked(text);
-        return line.and(" " + about);
-    }
-
-    private static String about(String plan) {
-        return "(plan " + plan + ")";
     }
 
     private static Sheet lines(List<Line> lines, Budget budget) {

@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
@@ -10,6 +11,7 @@ import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// What the one card of a run shows, at one moment.
 ///
@@ -25,7 +27,30 @@ public record Card(
         String last,
         Instant updated,
         Duration evidenceAge,
-        Url via) {
+        Url via,
+        Now now) {
+    /// `quorum` is what was seen last. `abort` says what that word would do, where the run stands still.
+    public record Now(
+            Optional<Quorum> quorum,
+            boolean stopping,
+            String abort) { // / Of a card that an earlier version left in the outbox.
+        public static final Now UNKNOWN = new Now(Optional.empty(), false, "");
+    }
+
+    public Card(
+            RunId run,
+            Request request,
+            RunState state,
+            Mark mark,
+            int verified,
+            List<Vote> votes,
+            String last,
+            Instant updated,
+            Duration evidenceAge,
+            Url via) {
+        this(run, request, state, mark, verified, votes, last, updated, evidenceAge, via, Now.UNKNOWN);
+    }
+
     public Card {
         votes = List.copyOf(votes);
     }
@@ -42,6 +67,12 @@ public record Card(
                 progress.last(),
                 progress.updated(),
                 Duration.between(request.plan().observedAt(), request.posted()),
-                via);
+                via,
+                new Now(
+                        Optional.of(progress.quorum()),
+                        progress.stopAsked(),
+                        progress.choices().contains("abort")
+                                ? Leavings.ofAbort(progress).strip()
+                                : ""));
     }
 }

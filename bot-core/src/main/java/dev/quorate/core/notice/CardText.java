@@ -119,7 +119,7 @@ public final class CardText {
                 : ", " + age.toMillis() + " ms before this card";
     }
 
-    static String clock(Instant at) {
+    public static String clock(Instant at) {
         return CLOCK.format(at) + " UTC";
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
@@ -103,6 +104,29 @@ public sealed interface Notice {
     record Answered(String text, Audience audience) implements Notice {
         public Answered(String text) {
             this(text, Audience.ROOM);
+        }
+    }
+
+    /// Words to one person, with commands that fit now. A chat with buttons has one for each.
+    record Offered(String text, List<String> commands) implements Notice {
+        public Offered {
+            commands = List.copyOf(commands);
+        }
+
+        @Override
+        public Audience audience() {
+            return Audience.ASKER;
+        }
+    }
+
+    /// What was asked for has a plan that waits.
+    record AlreadyAsked(Card card) implements Notice {
+        @Override
+        public String text() {
+            var request = card.request();
+            return "plan " + request.plan().digest().brief() + " waits for that already: "
+                    + request.plan().title() + ". It " + request.needs() + ", on its card or by `"
+                    + Ruling.approval(request, card.votes()) + "`.";
         }
     }
 

@@ -61,7 +61,10 @@ public final class Telling {
             case RunEvent.Verified verified -> verified(now, verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
                 List.of(step(
-                        now, mark, Notice.StepState.FAILED, (acted ? "done, but not proven: " : "failed: ") + why));
+                        now,
+                        mark,
+                        Notice.StepState.FAILED,
+                        (acted ? "it was done, but I cannot confirm it: " : "failed: ") + why));
             case RunEvent.NeedsPerson(var why, var choices) ->
                 List.of(run(now, "needs a person: " + why + offer(choices)));
             case RunEvent.Heard heard -> List.of(heard(now, heard));
@@ -142,6 +145,7 @@ public final class Telling {
                 .map(fact -> fact.getKey().substring("health/".length()))
                 .filter(id ->
                         event.seen().facts().getOrDefault("member/" + id, "").endsWith("voter"))
+                .map(id -> host(event.seen(), id))
                 .toList();
         if (event.quorum().voters() == 0) {
             return "health: no quorum to be seen";
@@ -153,7 +157,14 @@ public final class Telling {
 
     private static String leader(Fingerprint seen) {
         var leader = seen.facts().get("leader");
-        return leader == null ? "" : ", leader " + leader;
+        return leader == null ? "" : ", leader " + host(seen, leader);
+    }
+
+    /// The fact of a member begins with its peer URLs.
+    private static String host(Fingerprint seen, String id) {
+        return Url.parse(seen.facts().getOrDefault("member/" + id, "").replaceFirst("^\\[(.*?)(,|] ).*", "$1"))
+                .map(Url::host)
+                .orElse(id);
     }
 
     private static boolean isHeard(RunEvent event) {

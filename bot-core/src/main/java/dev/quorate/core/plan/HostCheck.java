@@ -161,9 +161,7 @@ public sealed interface HostCheck extends Check {
                                 && found.arguments().equals(arguments)
                                 && found.loadedDropIns().equals(loadedDropIns)
                                 && settingsOf(found).equals(fileSettings)
-                        ? Verdict.holds("systemd computed the settings as planned: " + environment.size()
-                                + " variables, " + arguments.size() + " words of ExecStart, " + loadedDropIns.size()
-                                + " drop-ins")
+                        ? Verdict.holds("systemd computed the settings as planned")
                         : Verdict.not("systemd computed something else: " + difference(found));
             });
         }

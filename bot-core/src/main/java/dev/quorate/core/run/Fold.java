@@ -5,6 +5,7 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Support;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.plan.Digest;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ final class Fold {
     private Instant permitted = Instant.EPOCH;
     private Instant updated;
     private long sequence;
+    private Quorum quorum;
 
     Fold(Entry first, RunEvent.Proposed proposed) {
         run = first.run();
@@ -45,6 +47,7 @@ final class Fold {
         baseline = request.plan().fingerprint();
         updated = first.at();
         sequence = first.sequence();
+        quorum = request.plan().start().quorum();
     }
 
     Fold(Progress from) {
@@ -70,6 +73,7 @@ final class Fold {
         permitted = from.permitted();
         updated = from.updated();
         sequence = from.sequence();
+        quorum = from.quorum();
     }
 
     void apply(Entry entry) {
@@ -175,6 +179,7 @@ final class Fold {
         deferrals = 0;
         misses = 0;
         last = event.proof();
+        quorum = event.quorum();
     }
 
     private void wait(RunState now, String why, List<String> offered) {
@@ -230,6 +235,6 @@ final class Fold {
     Progress frozen() {
         return new Progress(
                 run, request, digest, place, mirrors, state, votes, support, mark, phase, verified, begun, baseline,
-                deferrals, misses, stopAsked, left, choices, last, permitted, updated, sequence);
+                deferrals, misses, stopAsked, left, choices, last, permitted, updated, sequence, quorum);
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Support;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /// - `misses`: how often it was tried in a row and proven not to have happened
 /// - `left`: steps that could not be taken back and that a person said to leave
 /// - `last`: the latest sentence about it; `choices`: what a person may say now
+/// - `quorum`: as the last proof saw it, or the plan before any
 /// - `permitted`: when the last vote came in, Instant.EPOCH before
 public record Progress(
         RunId run,
@@ -49,7 +51,8 @@ public record Progress(
         String last,
         Instant permitted,
         Instant updated,
-        long sequence) {
+        long sequence,
+        Quorum quorum) {
     /// What is known of the step at the mark.
     public enum Phase {
         UNTOUCHED,
@@ -100,6 +103,17 @@ public record Progress(
     /// Where it is shown in this chat, if it is.
     public Optional<Place> placeIn(String chat) {
         return places().stream().filter(one -> one.chat().equals(chat)).findFirst();
+    }
+
+    /// The ids in this chat of whoever asked and approved.
+    public List<String> peopleIn(String chat) {
+        return Stream.concat(
+                        request.origin().accounts().stream(),
+                        votes.stream().filter(Vote.Yes.class::isInstance).map(Vote::account))
+                .filter(account -> account.startsWith(chat + ":"))
+                .map(account -> account.substring(chat.length() + 1))
+                .distinct()
+                .toList();
     }
 
     public int steps() {

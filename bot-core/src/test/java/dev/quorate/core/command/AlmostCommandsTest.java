@@ -154,15 +154,14 @@ final class AlmostCommandsTest {
         assertThat(refused(line).refusal().instead()).isEqualTo("Say `help` for what I understand.");
     }
 
-    /// Two thousand characters count, and the second half of the last one never stands or falls alone.
-    @Test
-    void a_line_is_cut_after_its_last_whole_character() {
+    void a_line_is_taken_whole_or_refused() {
         var start = "deny 7f3a because ";
-        var room = 2_000 - start.length();
-        assertThat(reason(start + "x".repeat(room + 1))).isEqualTo("x".repeat(room));
-        assertThat(reason(start + "x".repeat(room - 1) + "\ud83d\udd25")).isEqualTo("x".repeat(room - 1));
-        assertThat(reason(start + "x".repeat(room - 2) + "\ud83d\udd25y"))
-                .isEqualTo("x".repeat(room - 2) + "\ud83d\udd25");
+        var most = "x".repeat(2_000 - start.length());
+        assertThat(reason(start + most)).isEqualTo(most);
+        assertThat(GRAMMAR.parse(start + most + "x"))
+                .isInstanceOf(ParsedCommand.NotUnderstood.class)
+                .asString()
+                .contains("longer than 2000");
     }
 
     private static String reason(String line) {

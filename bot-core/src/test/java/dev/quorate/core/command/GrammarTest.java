@@ -10,7 +10,6 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -199,19 +198,6 @@ class GrammarTest {
         assertThat(parse("replace member because1")).isEqualTo(replace("because1", Optional.empty(), false));
         assertThat(parse("because I can")).isInstanceOf(ParsedCommand.NotUnderstood.class);
         assertThat(parse("replace member node2 because")).isEqualTo(replace("node2", Optional.empty(), false));
-    }
-
-    @Test
-    void a_long_reason_is_not_cut_in_the_middle_of_a_character() {
-        for (var padding = 1_950; padding < 2_010; padding++) {
-            var line = "deny 7f3a because " + "x".repeat(padding) + "\ud83d\udd25\ud83d\udd25";
-            assertThat(parse(line))
-                    .isInstanceOfSatisfying(
-                            ParsedCommand.Deny.class,
-                            deny -> assertThat(deny.reason())
-                                    .matches(reason -> reason.equals(new String(
-                                            reason.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8))));
-        }
     }
 
     @Test

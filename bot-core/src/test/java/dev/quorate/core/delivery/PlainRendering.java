@@ -89,11 +89,6 @@ final class PlainRendering implements Rendering<String> {
     }
 
     @Override
-    public String expired(Card card, String asker) {
-        return words("expired " + asker);
-    }
-
-    @Override
     public String words(String text) {
         return text;
     }

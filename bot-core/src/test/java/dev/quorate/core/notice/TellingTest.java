@@ -83,13 +83,11 @@ class TellingTest {
                         "running: approved by bob, looking before step 1",
                         "... step 1 of 7: Save a snapshot",
                         "ok  step 1 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
-                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: " + Scene.id(2) + ", leader "
-                                + Scene.id(1),
+                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
                         "... step 2 of 7: Stop and mask etcd2.service",
                         "??  step 2 of 7: outcome unknown: no answer; looking",
                         "ok  step 2 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
-                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: " + Scene.id(2) + ", leader "
-                                + Scene.id(1),
+                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
                         "bob asked to stop: the step that runs is finished first",
                         "stopped: Nothing has been changed. Say `resume` or `abort`.");
     }

@@ -478,12 +478,7 @@ class CheckTest {
         var computed = computed();
         var restarts = new HostCheck.RestartsFromLog(HOST, PEER, Scene.CLUSTER, computed);
         return Stream.of(
-                row(
-                        "as planned",
-                        computed,
-                        host(host -> {}),
-                        "holds",
-                        "as planned: 3 variables, 1 words of ExecStart, 1 drop-ins"),
+                row("as planned", computed, host(host -> {}), "holds", "as planned"),
                 row(
                         "a variable more",
                         computed,

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /// - `reader`: reads its part under `chats`
 public record ChatKind(String name, Ids accounts, Ids rooms, Function<Spot, ChatService> reader) {
     public static List<ChatKind> all() {
-        return List.of(SlackService.KIND, DiscordService.KIND);
+        return List.of(SlackService.KIND, DiscordService.KIND, MattermostService.KIND);
     }
 
     /// What an id looks like. `example` is for whoever wrote something else.

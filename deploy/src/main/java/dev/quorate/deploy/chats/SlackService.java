@@ -4,6 +4,7 @@ import dev.quorate.chat.slack.Settings;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.api.Examination;
 import dev.quorate.chat.slack.api.Token;
+import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -99,7 +100,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
     @Override
     public Connection connect(Ties ties, Engine engine) throws IOException {
         var slack = chat(ties);
-        return new Connection("Slack", slack, slack::start, slack::close);
+        return new Connection("Slack", slack, handler -> slack.start(handler, Menus.of(engine)), slack::close);
     }
 
     /// Over HTTP Slack may call any bot. A socket is the leader's.
@@ -109,7 +110,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
             return Optional.empty();
         }
         var slack = chat(ties);
-        return Optional.of(new Connection("Slack", slack, slack::listen, slack::close));
+        return Optional.of(new Connection("Slack", slack, handler -> slack.listen(handler, Menus.NONE), slack::close));
     }
 
     private SlackChat chat(Ties ties) throws IOException {

@@ -3,23 +3,33 @@ package dev.quorate.deploy.record;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.core.notice.CardText;
 import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.PostMortem;
+import dev.quorate.core.picture.Image;
+import dev.quorate.core.picture.QuorumPicture;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.journal.Sealed;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 
 /// A run's record to be kept or read elsewhere. What people and hosts wrote is text and nothing else in each format.
 public final class RunPaper {
     private final RunStory story;
     private final Progress last;
+    private final List<Entry> entries;
     private final List<Sealed> sealed;
 
     /// Both of one run, all of it.
     public RunPaper(List<Entry> entries, List<Sealed> sealed) {
         this.story = RunStory.of(entries);
+        this.entries = List.copyOf(entries);
         this.last = Progress.of(entries);
         this.sealed = List.copyOf(sealed);
     }
@@ -59,33 +69,83 @@ public final class RunPaper {
         return List.of(json.toPrettyString());
     }
 
-    /// Everything that somebody else wrote stands in indented blocks, in which Markdown has no signs.
+    /// What somebody else wrote stands in code, in which Markdown has no signs.
     public List<String> markdown() {
-        var lines = new ArrayList<String>();
-        lines.add("# Run " + last.run());
-        lines.add("");
-        facts().forEach(fact -> lines.add("- " + fact));
-        lines.addAll(List.of("", "## The plan", ""));
+        var lines = new ArrayList<>(List.of("# Run " + last.run(), "", code(title()), ""));
+        new PostMortem(last).facts().forEach((name, text) -> lines.add("- **" + name + ":** " + code(text)));
+        lines.addAll(List.of("", "## Phases (UTC)", ""));
+        Phase.of(entries, last.request().plan())
+                .forEach(phase -> lines.add("- " + phase.clock() + ", " + phase.seconds() + ": " + code(phase.what())));
+        var picture = QuorumPicture.of(entries);
+        lines.addAll(List.of(
+                "",
+                "## Quorum",
+                "",
+                "![The quorum through the run](" + embedded(picture) + ")",
+                "",
+                code(picture.altText()),
+                "",
+                "## The plan",
+                ""));
         plan().forEach(line -> lines.add("    " + line));
-        lines.addAll(List.of("", "## What happened", ""));
+        lines.addAll(
+                List.of("", "## What happened", "", "<details><summary>Every event, and the journal</summary>", ""));
         events().forEach(line -> lines.add("    " + line));
+        lines.addAll(List.of("", "</details>", "", "## Record", ""));
+        facts().forEach(fact -> lines.add("- " + fact));
         return lines;
     }
 
+    private static String code(String text) {
+        return "`" + Escaped.line(text).replace('`', '\'') + "`";
+    }
+
+    private String title() {
+        return last.request().plan().title() + ": " + last.state().word();
+    }
+
+    private static String embedded(Image picture) {
+        return "data:image/png;base64," + Base64.getEncoder().encodeToString(picture.png());
+    }
+
+    /// One file that loads nothing and runs nothing.
     public List<String> html() {
-        var lines = new ArrayList<String>();
-        lines.add("<!doctype html>");
-        lines.add("<html lang=\"en\"><head><meta charset=\"utf-8\"><title>Run " + last.run() + "</title></head><body>");
-        lines.add("<h1>Run " + last.run() + "</h1>");
-        lines.add("<ul>");
-        facts().forEach(fact -> lines.add("<li>" + escaped(fact) + "</li>"));
-        lines.add("</ul>");
-        lines.add("<h2>The plan</h2>");
+        var lines = new ArrayList<>(List.of(
+                "<!doctype html>",
+                "<html lang=\"en\"><head><meta charset=\"utf-8\"><title>Run " + last.run() + "</title>",
+                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">",
+                "<meta http-equiv=\"Content-Security-Policy\""
+                        + " content=\"default-src 'none'; img-src data:; style-src 'unsafe-inline'\">",
+                "<style>" + style() + "</style></head><body>",
+                "<h1>" + escaped(title()) + "</h1>",
+                "<p>" + Times.second(story.first().at()) + "</p><dl>"));
+        new PostMortem(last)
+                .facts()
+                .forEach(
+                        (name, text) -> lines.add("<dt>" + name + "</dt><dd>" + escaped(Escaped.line(text)) + "</dd>"));
+        lines.add("</dl><h2>Phases</h2><table><tr><th>UTC</th><th>Took</th><th>What</th></tr>");
+        Phase.of(entries, last.request().plan())
+                .forEach(phase -> lines.add("<tr><td>" + phase.clock() + "</td><td>" + phase.seconds() + "</td><td>"
+                        + escaped(phase.what()) + "</td></tr>"));
+        var picture = QuorumPicture.of(entries);
+        lines.add("</table><h2>Quorum</h2><img alt=\"" + escaped(picture.altText()) + "\" src=\"" + embedded(picture)
+                + "\">");
+        lines.add("<details><summary>The plan</summary>");
         lines.addAll(preformatted(plan()));
-        lines.add("<h2>What happened</h2>");
+        lines.add("</details><details><summary>What happened: every event, and the journal</summary>");
         lines.addAll(preformatted(events()));
-        lines.add("</body></html>");
+        lines.add("</details><h2>Run " + last.run() + "</h2><ul>");
+        facts().forEach(fact -> lines.add("<li>" + escaped(fact) + "</li>"));
+        lines.add("</ul></body></html>");
         return lines;
+    }
+
+    private static String style() {
+        try (var file = Objects.requireNonNull(RunPaper.class.getResourceAsStream("page.css"))) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private List<String> facts() {

@@ -1,7 +1,6 @@
 package dev.quorate.deploy.setup;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-/// Writes the configuration for a cluster that was found, with a comment at every key.
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.deploy.yaml.SecretFile;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+/// Writes the configuration for a cluster that was found, with a comment at every key.
 public final class Setup {
     static final String LOGIN = "[A-Za-z_][A-Za-z0-9._-]{0,31}";
 

@@ -11,7 +11,10 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.deploy.forgery.ThreadPicture;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,8 +37,14 @@ final class DiscordStoryTest {
     }
 
     @Test
-    void asked_by_a_command_approved_by_another_with_a_form_and_run_to_its_end() {
+    void asked_by_a_command_approved_by_another_with_a_form_and_run_to_its_end() throws IOException {
         asks();
+        var picture = new ThreadPicture("discord");
+        var discord = stage.discord();
+        picture.part(
+                "The card, before the approval",
+                discord.message(OPS, stage.card()).stream().toList(),
+                discord::file);
         var opened = stage.presses(BOB, "approve");
         assertThat(opened.awaitAnswer().path("type").asInt()).isEqualTo(9);
         stage.person(BOB).submits(opened, Map.of()).awaitAnswer();
@@ -47,6 +56,10 @@ final class DiscordStoryTest {
         var card = stage.discord().message(OPS, stage.card()).orElseThrow();
         assertThat(card.findValues("custom_id")).isEmpty();
         assertThat(FakeDiscord.readsWithoutEmbeds(card)).startsWith("**Done: replace member 10.0.1.2");
+        picture.part("The same card at the end", List.of(card), discord::file);
+        picture.part("Its thread", discord.messages(stage.card()), discord::file);
+        picture.save(Map.of(ALICE, "alice", BOB, "bob"));
+        assertThat(discord.messages(stage.card())).hasSizeLessThanOrEqualTo(9);
         assertNothingForbidden();
     }
 

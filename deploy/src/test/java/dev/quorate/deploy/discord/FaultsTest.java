@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Waiting;
+import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.Scene;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.Test;
 /// A run while Discord fails: what is said to the bot counts once, what the bot says is there once and in order.
 @Tag("slow")
 final class FaultsTest {
-    private static final Pattern STEP = Pattern.compile("\\*\\*(Begun|Verified):\\*\\* step ([0-9]+) of ");
-    private static final Pattern KEY = Pattern.compile("(?m)^-# no\\. (.+)$");
+    private static final Pattern STEP = Pattern.compile("step ([0-9]+) of \\d+: .* Now ");
+    private static final Pattern KEY = Pattern.compile("([\\x{e0020}-\\x{e007e}]+)");
 
     private DiscordTrial trial;
     private FakeDiscord discord;
@@ -70,7 +72,7 @@ final class FaultsTest {
         discord.cutSockets();
         trial.scene().says("carol", "approve " + plan.digest() + " on delta");
         trial.scene().awaits(plan, RunState.DONE);
-        assertThat(begunAndProven(plan)).isEmpty();
+        assertThat(changesOfQuorum(plan)).isEmpty();
         discord.faults().outage(false);
 
         assertTold(plan);
@@ -82,7 +84,7 @@ final class FaultsTest {
                 "everything told",
                 Scene.PATIENCE,
                 () -> trial.scene().store().outbox().waiting("discord", 0, 1).isEmpty());
-        assertThat(begunAndProven(plan)).isNotEmpty().isEqualTo(recorded(plan));
+        assertThat(changesOfQuorum(plan)).containsExactly("3", "10");
         assertThat(keys(plan)).isNotEmpty().doesNotHaveDuplicates();
         assertThat(FakeDiscord.readsWithoutEmbeds(
                         discord.message(plan.channel(), plan.card()).orElseThrow()))
@@ -90,20 +92,9 @@ final class FaultsTest {
         assertThat(discord.violations()).isEmpty();
     }
 
-    private List<String> recorded(OpenPlan plan) {
-        return trial.scene().events(plan).stream()
-                .flatMap(event -> switch (event) {
-                    case RunEvent.Intended(var mark) -> Stream.of("Begun " + mark.step());
-                    case RunEvent.Verified verified ->
-                        Stream.of("Verified " + verified.mark().step());
-                    default -> Stream.<String>empty();
-                })
-                .toList();
-    }
-
-    private List<String> begunAndProven(OpenPlan plan) {
+    private List<String> changesOfQuorum(OpenPlan plan) {
         return contents(plan).stream()
-                .flatMap(content -> STEP.matcher(content).results().map(found -> found.group(1) + " " + found.group(2)))
+                .flatMap(content -> STEP.matcher(content).results().map(found -> found.group(1)))
                 .toList();
     }
 
@@ -122,5 +113,26 @@ final class FaultsTest {
                 .flatMap(channel -> discord.messages(channel).stream())
                 .map(FakeDiscord::readsWithoutEmbeds)
                 .toList();
+    }
+
+    @Test
+    @Tag("long")
+    void the_story_passes_with_dropped_sockets_twenty_seconds_of_429_and_ten_minutes_of_outage()
+            throws InterruptedException {
+        var plan = trial.asked(DiscordPeople.ALICE, "busy", DiscordTrial.OPS);
+        trial.scene().cluster("busy").hold();
+        discord.cutSockets();
+        discord.faults().only("POST channels/{channel}/messages");
+        discord.faults().slowDown(1, 20);
+        discord.person(DiscordPeople.BOB.id()).mentions(DiscordTrial.OPS, "approve " + plan.digest());
+        Waiting.until(
+                "the line of the start",
+                () -> discord.transcript(DiscordTrial.OPS).contains("approved by bob"));
+        discord.faults().outage(true);
+        discord.cutSockets();
+        trial.scene().cluster("busy").release();
+        new WallClock().pause(Duration.ofMinutes(10));
+        discord.faults().outage(false);
+        assertTold(plan);
     }
 }

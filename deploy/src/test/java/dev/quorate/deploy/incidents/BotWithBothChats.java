@@ -6,6 +6,7 @@ import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.ConnectionState;
@@ -109,7 +110,7 @@ final class BotWithBothChats implements AutoCloseable {
     private void start() {
         engine.connect(List.of(slackChat, discordChat));
         engine.recover();
-        slackChat.start(engine);
+        slackChat.start(engine, Menus.of(engine));
         discordChat.start(engine);
         Waiting.until("a socket", PATIENCE, () -> slack.openSockets() > 0);
         Waiting.until(

@@ -2,8 +2,6 @@ package dev.quorate.deploy.lab;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /// Waits for a sign, with a deadline.
 final class Await {
@@ -12,7 +10,11 @@ final class Await {
 
     private Await() {}
 
-    static <T> T found(String what, Duration within, Supplier<Optional<T>> look) throws InterruptedException {
+    interface Look<T> {
+        T get() throws InterruptedException;
+    }
+
+    static <T> T found(String what, Duration within, Look<Optional<T>> look) throws InterruptedException {
         var end = System.nanoTime() + within.toNanos();
         while (true) {
             var found = look.get();
@@ -26,7 +28,7 @@ final class Await {
         }
     }
 
-    static void holds(String what, Duration within, BooleanSupplier sign) throws InterruptedException {
-        found(what, within, () -> sign.getAsBoolean() ? Optional.of(true) : Optional.empty());
+    static void holds(String what, Duration within, Look<Boolean> sign) throws InterruptedException {
+        found(what, within, () -> sign.get() ? Optional.of(true) : Optional.empty());
     }
 }

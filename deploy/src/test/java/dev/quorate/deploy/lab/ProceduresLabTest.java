@@ -76,7 +76,7 @@ final class ProceduresLabTest {
                 .out();
     }
 
-    private static void losesDisk(int host) throws InterruptedException {
+    static void losesDisk(int host) throws InterruptedException {
         Lab.hurt(host, "kill");
         Lab.on(host, "sudo find /var/lib/etcd* \\( -name member -o -name wal \\) -prune -exec rm -r {} +");
     }

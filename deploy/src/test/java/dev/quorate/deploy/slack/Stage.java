@@ -7,6 +7,7 @@ import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.run.Place;
 import dev.quorate.deploy.forgery.No;
@@ -19,6 +20,7 @@ import dev.quorate.deploy.forgery.Verb;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The bot as it is served, on Slack, with clusters in memory. The scene has a clock that is turned by hand, Slack
 /// has the real one.
@@ -31,12 +33,15 @@ final class Stage implements Trial {
     /// The bot is in it; no cluster is bound to it.
     static final String UNBOUND = "C0UNBOUN1";
 
+    /// Who is called for a card.
+    final List<String> called = new CopyOnWriteArrayList<>();
+
     private final FakeSlack slack;
     private final Scene scene;
     private final SlackChat chat;
     private final SlackWire wire;
 
-    private Stage(FakeSlack slack) {
+    Stage(FakeSlack slack) {
         this.slack = slack;
         SlackPeople.join(slack);
         List.of(OPS, LAB, SHARED, LOST, UNBOUND).forEach(channel -> slack.channel(channel, SlackPeople.ids()));
@@ -46,9 +51,9 @@ final class Stage implements Trial {
                 slack.apiUrl(),
                 new Token(FakeSlack.BOT_TOKEN),
                 new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
-        chat = new SlackChat(settings, scene.store(), _ -> List.of(), scene.engine()::via, new WallClock());
+        chat = new SlackChat(settings, scene.store(), _ -> List.copyOf(called), scene.engine()::via, new WallClock());
         scene.connect(chat);
-        chat.start(scene.engine());
+        chat.start(scene.engine(), Menus.of(scene.engine()));
         Waiting.until("a socket", () -> slack.openSockets() > 0);
     }
 

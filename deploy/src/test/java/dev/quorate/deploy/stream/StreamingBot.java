@@ -5,6 +5,7 @@ import dev.quorate.chat.slack.Settings;
 import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
+import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
@@ -87,7 +88,7 @@ final class StreamingBot {
     }
 
     private void live() throws InterruptedException {
-        slack.start(engine);
+        slack.start(engine, Menus.NONE);
         engine.recover();
         says("alice", "replace member 10.0.1.2 because its disk died");
         await(() -> !store.journal().runs().isEmpty());

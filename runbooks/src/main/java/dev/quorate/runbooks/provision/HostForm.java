@@ -17,27 +17,19 @@ public enum HostForm {
     KUBEADM(Container.PARKED);
 
     private static final String DATA = "/var/lib/etcd";
-    private static final String SERVICE =
-            "[Unit]\nDescription=etcd\nWants=network-online.target\nAfter=network-online.target%s\n\n[Service]\n%s\n"
-                    + "Restart=on-failure\nRestartSec=5\n\n[Install]\nWantedBy=multi-user.target\n";
-    private static final String POD = """
-        apiVersion: v1
-        kind: Pod
-        metadata: {name: etcd, namespace: kube-system, labels: {component: etcd, tier: control-plane}}
-        spec:
-          hostNetwork: true
-          priorityClassName: system-node-critical
-          containers:
-          - name: etcd
-            image: registry.k8s.io/etcd:%s-0
-            command:
-            - etcd
-        %s    volumeMounts:
-            - {name: data, mountPath: /var/lib/etcd}
-            - {name: certificates, mountPath: /etc/kubernetes/pki/etcd}
-          volumes:
-          - {name: data, hostPath: {path: /var/lib/etcd, type: DirectoryOrCreate}}
-          - {name: certificates, hostPath: {path: /etc/kubernetes/pki/etcd, type: DirectoryOrCreate}}
+    private static final String SERVICE = """
+        [Unit]
+        Description=etcd
+        Wants=network-online.target
+        After=network-online.target%s
+
+        [Service]
+        %s
+        Restart=on-failure
+        RestartSec=5
+
+        [Install]
+        WantedBy=multi-user.target
         """;
 
     private final String path;
@@ -75,7 +67,7 @@ public enum HostForm {
                         "ExecStart=/usr/bin/docker run --rm --name etcd --network host -v " + DATA + ":" + DATA
                                 + " -v /etc/ssl:/etc/ssl:ro " + image + " etcd" + flags
                                 + "\nExecStop=/usr/bin/docker stop etcd");
-            case KUBEADM -> POD.formatted(version, each(entries, "    - --%1$s=%3$s\n"));
+            case KUBEADM -> pod(version, each(entries, "    - --%1$s=%3$s\n"));
         };
     }
 
@@ -103,5 +95,27 @@ public enum HostForm {
                 .map(entry -> line.formatted(
                         entry.key().replace('_', '-'), "ETCD_" + entry.key().toUpperCase(Locale.ROOT), entry.value()))
                 .collect(Collectors.joining());
+    }
+
+    private static String pod(String version, String flags) {
+        return """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: etcd, namespace: kube-system, labels: {component: etcd, tier: control-plane}}
+            spec:
+              hostNetwork: true
+              priorityClassName: system-node-critical
+              containers:
+              - name: etcd
+                image: registry.k8s.io/etcd:%s-0
+                command:
+                - etcd
+            %s    volumeMounts:
+                - {name: data, mountPath: /var/lib/etcd}
+                - {name: certificates, mountPath: /etc/kubernetes/pki/etcd}
+              volumes:
+              - {name: data, hostPath: {path: /var/lib/etcd, type: DirectoryOrCreate}}
+              - {name: certificates, hostPath: {path: /etc/kubernetes/pki/etcd, type: DirectoryOrCreate}}
+            """.formatted(version, flags);
     }
 }

@@ -75,7 +75,8 @@ final class Remarks {
 
     private static String cause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {
         var why = health.health().get(failed.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
-        return "it is down: " + why + "; " + unit.name() + " is " + unit.activeState() + " (" + unit.subState() + ")"
+        return failed.peerUrls().getFirst().host() + " is down: " + why + "; " + unit.name() + " is "
+                + unit.activeState() + " (" + unit.subState() + ")"
                 + (unit.restarts() > 0 ? ", restarted " + unit.restarts() + " times" : "");
     }
 }

@@ -207,7 +207,7 @@ public final class RemoveMember implements Runbook {
     private static List<String> remarks(PlanContext now, Member member, List<Step> steps, boolean onHost) {
         var remarks = new ArrayList<String>();
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
-            remarks.add("it is down: " + why);
+            remarks.add(member.where() + " is down: " + why);
         }
         if (member.learner()) {
             remarks.add("it is a learner: it has no vote");

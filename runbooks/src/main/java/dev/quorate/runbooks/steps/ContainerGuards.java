@@ -21,7 +21,7 @@ record ContainerGuards(Refusals refusals, EtcdHost place) {
                                 .filter(text -> text.matches("(?s).*(docker|podman) .*run .*"))
                                 .isPresent()
                         || (Stream.of("--env-file", "--net", "--network", "--volume")
-                                        .anyMatch(flags::contains)
+                                        .anyMatch(flag -> flags.contains(flag))
                                 && !unit.script().endsWith("/etcd-wrapper")),
                 "starts its container through a script, where I cannot change its settings",
                 "the script's command as `ExecStart=/usr/bin/docker run ...`");

@@ -54,7 +54,7 @@ record ContainerTemplate(Refusals refusals, Address at, HostView.UnitFacts unit,
     }
 
     private Overrides.Made pod(SortedMap<String, String> settings, Predicate<String> dropped) {
-        if (settings.keySet().stream().anyMatch(container.environment()::containsKey)) {
+        if (settings.keySet().stream().anyMatch(key -> container.environment().containsKey(key))) {
             return unfit("has a manifest with bootstrap settings under `env`");
         }
         var command = new ArrayList<>(EnvironmentTemplate.without(container.command(), dropped));

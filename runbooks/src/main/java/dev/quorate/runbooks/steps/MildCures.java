@@ -110,11 +110,10 @@ public record MildCures(Refusals refusals, ClusterState seen) {
                         .flatMap(data -> data.wal()
                                 .filter(log -> log.cluster().equals(now.health().id())
                                         && now.health().member(log.member()).isEmpty())
-                                .map(log -> removed(host, unit, data, log.member()))));
+                                .map(log -> removed(host, unit, log.member()))));
     }
 
-    private Refusal removed(
-            HostView.Reached host, HostView.UnitFacts unit, HostView.DataDirectory data, MemberId member) {
+    private Refusal removed(HostView.Reached host, HostView.UnitFacts unit, MemberId member) {
         return refusals.no(
                 host.address() + " holds the data of member " + member
                         + ", which somebody has removed from the cluster; a removed member never comes back.",

@@ -32,6 +32,9 @@ record NoticeJson(Instant at, Place place) {
             case Notice.HealthSeen health -> List.of(health(health));
             case Notice.Answered(var text, _) ->
                 List.of(fields("answer", "", "", 0, "", text).node());
+            case Notice.Offered(var text, _) -> of(new Notice.Answered(text), first);
+            case Notice.AlreadyAsked(var card) ->
+                List.of(new CardJson(card, this).plan().put("text", notice.text()));
             case Notice.Broken(var run, var text) ->
                 List.of(fields("error", "", run, 0, "", text).node());
         };

@@ -16,7 +16,9 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Offer;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.PostedCards;
 import dev.quorate.core.delivery.PostedPlans;
+import dev.quorate.core.delivery.PromptHandler;
 import dev.quorate.core.delivery.Sending;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -42,6 +44,7 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
     private final Breaker breaker;
     private final Rest rest;
     private final Tokens tokens;
+    private final DiscordClient chatClient;
     private final Directory directory;
     private final Sending<MessageCreateData> sending;
     private final PostedPlans plans;
@@ -72,7 +75,7 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
         rest = new Rest(settings.apiUrl(), settings.token(), breaker, clock);
         tokens = new Tokens(clock);
         directory = new Directory(rest, settings.guilds(), clock);
-        var chatClient = new DiscordClient(rest, tokens);
+        chatClient = new DiscordClient(rest, tokens);
         var dialect = new DiscordDialect();
         sending = new Sending<>(chatClient, store, new ComponentRendering(), approvers, dialect, clock);
         plans = new PostedPlans(chatClient, store, dialect, via, sending::collect, clock);
@@ -84,9 +87,9 @@ public final class DiscordChat implements ChatPort.Mailed, AutoCloseable {
                 settings.guilds(),
                 commands.offers(),
                 commands.completion(),
-                handler,
+                new PromptHandler<>(handler, chatClient, new ComponentRendering(), new DiscordDialect()),
                 MessageIndex.in(store.outbox(), Spot.CHAT),
-                new Shown(store, clock, via, this::collect),
+                new Shown(new PostedCards(store, new DiscordDialect(), via, this::collect, clock)),
                 tokens,
                 clock);
         var address = new Gateway.Address(settings.apiUrl(), settings.gatewayUrl(), settings.token());

@@ -6,13 +6,17 @@ import dev.quorate.chat.slack.api.Spot;
 import dev.quorate.chat.slack.api.WebApi;
 import dev.quorate.chat.slack.cards.BlockRendering;
 import dev.quorate.chat.slack.cards.Message;
+import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.chat.slack.inbound.SlackListener;
+import dev.quorate.chat.slack.inbound.Surfaces;
 import dev.quorate.chat.slack.inbound.Way;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.PostedCards;
 import dev.quorate.core.delivery.PostedPlans;
+import dev.quorate.core.delivery.PromptHandler;
 import dev.quorate.core.delivery.Sending;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -59,15 +63,16 @@ public final class SlackChat implements ChatPort.Mailed, AutoCloseable {
     }
 
     /// Returns at once: Slack may be away. Throws where HTTP mode cannot listen, or has no good signing secret.
-    public synchronized void start(MessageHandler handler) {
-        listen(handler);
+    public synchronized void start(MessageHandler handler, Menus menus) {
+        listen(handler, menus);
         sending.start();
     }
 
     /// Hears without sending, as a bot that stands by does: what waits is for the one that leads to send. Otherwise as
     /// `start`.
-    public synchronized void listen(MessageHandler handler) {
-        var shown = new Shown(store, clock, via, this::collect);
+    public synchronized void listen(MessageHandler engine, Menus menus) {
+        var handler = new PromptHandler<>(engine, api, new BlockRendering(), new SlackDialect());
+        var shown = new Shown(new PostedCards(store, new SlackDialect(), via, this::collect, clock));
         var hearing = new SlackListener(
                 api.sdk(),
                 settings.botToken().secret(),
@@ -77,7 +82,8 @@ public final class SlackChat implements ChatPort.Mailed, AutoCloseable {
                 shown,
                 directory::changed,
                 directory::isAbsent,
-                clock);
+                clock,
+                new Surfaces(api, menus, handler, shown, clock));
         var begun = switch (settings.mode()) {
             case Settings.Mode.Socket(var appToken) -> hearing.bySocket(appToken.secret());
             case Settings.Mode.Http(var listen, var signingSecret) -> hearing.byHttp(listen, signingSecret.secret());

@@ -6,6 +6,7 @@ import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.notice.Notice;
@@ -37,10 +38,12 @@ final class HttpChatTest {
                     slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Http(listen, new Token(SECRET)));
             try (var chat =
                     new SlackChat(settings, store, _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), clock)) {
-                chat.start(said -> {
-                    store.outbox().put(Instant.now(), List.of(answer(said)));
-                    chat.collect();
-                });
+                chat.start(
+                        said -> {
+                            store.outbox().put(Instant.now(), List.of(answer(said)));
+                            chat.collect();
+                        },
+                        Menus.NONE);
                 Waiting.until(
                         "ready",
                         () -> chat.reach()

@@ -7,6 +7,7 @@ import dev.quorate.chat.slack.api.Token;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
@@ -55,7 +56,7 @@ final class SlackChatTest {
                     new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
             var began = 0L;
             try (var chat = new SlackChat(settings, store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock)) {
-                chat.start(_ -> {});
+                chat.start(_ -> {}, Menus.NONE);
                 run(chat);
                 await();
                 began = System.nanoTime();
@@ -79,7 +80,8 @@ final class SlackChatTest {
                         "Verified: step 2 of 3",
                         "Done:")
                 .contains("[file plan-", "-step-1-10.0.1.2.log]", ".png]", "| etcd started 39")
-                .doesNotContain("<@U024BE7LH>", "etcd started 20\n");
+                .containsSubsequence("Done:", "<@U024BE7LH>")
+                .doesNotContain("etcd started 20\n");
         assertThat(transcript.lines().findFirst().orElseThrow()).containsIgnoringCase("done");
     }
 

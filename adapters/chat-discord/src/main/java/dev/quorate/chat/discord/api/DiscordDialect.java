@@ -5,6 +5,7 @@ import dev.quorate.core.delivery.Limits;
 import dev.quorate.core.delivery.Limits.Rate;
 import dev.quorate.core.run.Place;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /// How Discord is spoken to.
@@ -39,5 +40,11 @@ public final class DiscordDialect implements Dialect {
     @Override
     public Optional<Asked> asked(Place place) {
         return Spot.of(place).map(spot -> new Asked(spot.user(), spot.thread(), spot.thread()));
+    }
+
+    @Override
+    public boolean isOld(String message, Instant now) {
+        return Long.parseUnsignedLong(MessageAt.of(message).id())
+                < ReadingBack.snowflake(now.minus(Duration.ofHours(1)));
     }
 }

@@ -10,25 +10,28 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// A key as people see it, in small print below the message: `-# no. 812 tail`. Discord keeps nothing about a
-/// message that its readers do not see, and shows a nonce to nobody but the one who posts.
-///
-/// Further letters stand as their distance from the first, `-# no. 812 +1 +3`: many of them must have room.
+/// A key at the end of a message's text, in Unicode's tag characters, which mirror ASCII and have no shape. Discord has
+/// no metadata, and shows a nonce only to whoever posts. Further entries stand as their distance: `812 +1 +3 tail`.
+/// Version 0.1.0 wrote it as a line of small print, which is still read.
 final class KeyPrint {
     private static final String BEGIN = "-# no. ";
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final Pattern DISTANCE = Pattern.compile("[+-][0-9]{1,18}");
+    private static final int TAGS = 0xe0000;
     private static final int NONCE_BYTES = 15;
 
     private KeyPrint() {}
 
     static String below(String content, Key key) {
-        return content.isEmpty() ? print(key) : content + "\n" + print(key);
+        var text = new StringBuilder(content);
+        print(key).chars().forEach(c -> text.appendCodePoint(TAGS + c));
+        return text.toString();
     }
 
     private static String print(Key key) {
-        var print = new StringBuilder(BEGIN).append(key.entry());
+        var print = new StringBuilder().append(key.entry());
         for (var more : key.with()) {
             var distance = more - key.entry();
             print.append(distance < 0 ? " " : " +").append(distance);
@@ -40,7 +43,11 @@ final class KeyPrint {
 
     /// Empty for a message that has none.
     static Optional<Key> key(String content) {
-        var line = content.substring(content.lastIndexOf('\n') + 1);
+        var hidden = content.codePoints()
+                .filter(c -> c > TAGS && c < TAGS + 0x7f)
+                .mapToObj(c -> Character.toString(c - TAGS))
+                .collect(Collectors.joining());
+        var line = hidden.isEmpty() ? content.substring(content.lastIndexOf('\n') + 1) : BEGIN + hidden;
         if (!line.startsWith(BEGIN)) {
             return Optional.empty();
         }

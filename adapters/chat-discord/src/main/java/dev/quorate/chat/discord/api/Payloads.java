@@ -29,7 +29,9 @@ final class Payloads {
     static ObjectNode post(String channel, MessageCreateData message, Key key) {
         var body = whole(message, message.getMentionedUsers());
         if (message.isUsingComponentsV2()) {
-            body.withArray("components").addObject().put("type", TEXT).put("content", KeyPrint.below("", key));
+            var last = (ObjectNode)
+                    body.withArray("components").findParents("content").getLast();
+            last.put("content", KeyPrint.below(last.path("content").asText(), key));
         } else {
             body.put("content", KeyPrint.below(message.getContent(), key));
         }

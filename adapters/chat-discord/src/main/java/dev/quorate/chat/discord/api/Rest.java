@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import okhttp3.Request;
 import okhttp3.Response;
 import org.slf4j.Logger;
@@ -16,8 +17,12 @@ import org.slf4j.LoggerFactory;
 public final class Rest implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Rest.class);
     private static final JsonMapper JSON = new JsonMapper();
-    private static final String AGENT = "DiscordBot (quorate, 0.1)";
+    private static final String AGENT = "DiscordBot (https://quorate.invalid, "
+            + Objects.requireNonNullElse(Rest.class.getPackage().getImplementationVersion(), "0") + ")";
     private static final Duration UNTOLD = Duration.ofSeconds(5);
+    /// Too many edits of messages that are older than an hour. Newer ones may still be edited.
+    private static final int OLD_MESSAGE = 30_046;
+
     private static final int DETAILS = 300;
 
     private final String apiUrl;
@@ -121,7 +126,9 @@ public final class Rest implements AutoCloseable {
                 .orElse(UNTOLD);
         var scope = answer.header("X-RateLimit-Scope");
         var isGlobal = "global".equals(scope) || body.path("global").asBoolean();
-        buckets.close(call, pause, isGlobal);
+        if (body.path("code").asInt() != OLD_MESSAGE) {
+            buckets.close(call, pause, isGlobal);
+        }
         LOG.warn("{} was too fast for Discord ({}): again in {} ms", call.name(), scope, pause.toMillis());
         return new Reply.Later(pause);
     }

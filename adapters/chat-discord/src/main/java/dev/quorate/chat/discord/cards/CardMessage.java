@@ -84,7 +84,9 @@ public final class CardMessage {
     /// whom, and what was said so far: somebody reads this on a phone at three in the morning.
     private static List<Line> facts(Card card) {
         var asked = new ArrayList<>(PlanFacts.of(card));
-        asked.add(1 + PlanFacts.risk(card).size(), GAP);
+        if (card.state() == RunState.WAITING) {
+            asked.add(1 + PlanFacts.risk(card).size(), GAP);
+        }
         var soFar = PlanFacts.soFar(card);
         var isFirst = card.state() != RunState.WAITING;
         return Stream.of(isFirst ? soFar : asked, isFirst ? asked : soFar)

@@ -25,6 +25,8 @@ final class Markdown {
         for (var span : joined(line)) {
             switch (span.style()) {
                 case PLAIN -> text.append(escaped(span.text(), text.isEmpty()));
+                case TIME, RELATIVE ->
+                    text.append("<t:" + span.second() + (span.style() == Line.Style.TIME ? ":T>" : ":R>"));
                 case BOLD -> around(text, "**", span.text(), escaped(span.text().strip(), true));
                 case CODE -> around(text, "`", span.text(), verbatim(span.text().strip()));
             }
@@ -67,8 +69,8 @@ final class Markdown {
     /// Two marks in a row would be read as one.
     private static List<Span> joined(Line line) {
         var spans = new ArrayList<Span>();
-        for (var span : line.spans()) {
-            if (!spans.isEmpty() && spans.getLast().style() == span.style()) {
+        for (var span : line.withUrlsAsCode().spans()) {
+            if (!spans.isEmpty() && span.second() == 0 && spans.getLast().style() == span.style()) {
                 var before = spans.removeLast();
                 spans.add(new Span(before.text() + span.text(), span.style()));
             } else {
@@ -88,9 +90,11 @@ final class Markdown {
         }
     }
 
-    /// For where backslashes are shown.
+    /// For where backslashes are shown. Nothing is a link there, so a member's URL stays as people copy it.
     private static String verbatim(String text) {
-        return unlinked(text).replace('`', '\'');
+        return unlinked(text)
+                .replaceAll("(https?)\\[:](//[\\w.:\\[\\]-]{1,253}:\\d)", "$1:$2")
+                .replace('`', '\'');
     }
 
     private static String escaped(String text, boolean begins) {

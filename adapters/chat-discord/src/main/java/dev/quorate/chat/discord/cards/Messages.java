@@ -2,12 +2,15 @@ package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.layout.Budget;
-import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.layout.Sheet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import net.dv8tion.jda.api.components.MessageTopLevelComponent;
+import net.dv8tion.jda.api.components.actionrow.ActionRow;
+import net.dv8tion.jda.api.components.buttons.Button;
 import net.dv8tion.jda.api.components.textdisplay.TextDisplay;
 import net.dv8tion.jda.api.utils.messages.MessageCreateBuilder;
 import net.dv8tion.jda.api.utils.messages.MessageCreateData;
@@ -48,11 +51,25 @@ final class Messages {
     }
 
     private static Rendered<MessageCreateData> rendered(Sheet sheet, boolean silent) {
-        var text = Markdown.of(sheet.lines(), MessageLimits.CONTENT);
+        // Nothing but a snowflake becomes a mention.
+        var users =
+                sheet.calls().stream().filter(id -> id.matches("[0-9]{15,20}")).toList();
+        var mentions = users.stream().map(id -> " <@" + id + ">").collect(Collectors.joining());
+        var text = Markdown.of(sheet.lines(), MessageLimits.CONTENT - mentions.length()) + mentions;
         var message = sheet.columns().isEmpty()
                 ? content(text.isBlank() ? "(blank)" : text, silent)
                 : columns(text, sheet, silent);
-        return new Rendered<>(message, sheet.file());
+        var whole = blank(silent)
+                .setContent(message.getContent())
+                .useComponentsV2(message.isUsingComponentsV2())
+                .setComponents(message.getComponents())
+                .mentionUsers(users);
+        if (!sheet.buttons().isEmpty()) {
+            whole.addComponents(ActionRow.of(sheet.buttons().stream()
+                    .map(command -> Button.secondary(ButtonId.SAY + command, command))
+                    .toList()));
+        }
+        return new Rendered<>(whole.build(), sheet.file());
     }
 
     private static MessageCreateData content(String text, boolean silent) {
@@ -76,20 +93,12 @@ final class Messages {
                 ? Optional.empty()
                 : Optional.of(blank(first.isSuppressedNotifications() && next.isSuppressedNotifications())
                         .setContent(content)
+                        .mentionUsers(first.getMentionedUsers())
+                        .mentionUsers(next.getMentionedUsers())
                         .build());
     }
 
     private static boolean isText(MessageCreateData message) {
-        return message.getComponents().isEmpty() && message.getMentionedUsers().isEmpty();
-    }
-
-    /// - `members`: mentioned after the line; nobody else is
-    static MessageCreateData calling(Line line, List<String> members) {
-        var mentions =
-                String.join("", members.stream().map(id -> " <@" + id + ">").toList());
-        return blank(false)
-                .mentionUsers(members)
-                .setContent(Markdown.of(line, MessageLimits.CONTENT - mentions.length()) + mentions)
-                .build();
+        return message.getComponents().isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.chat.discord.cards.Modals;
 import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.delivery.MessageIndex.Posted;
 import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -62,6 +63,26 @@ final class Clicks {
     private record Press(ButtonTag tag, Spot spot) {}
 
     void clicked(ButtonInteraction click) {
+        var command = ButtonId.said(click.getComponentId());
+        var user = click.getUser();
+        if (command.isPresent() && !user.isBot() && !user.isSystem()) {
+            switch (Origin.of(click, guilds)) {
+                case Origin.Room room ->
+                    said(click, room.of(click.getMessageId(), user.getId()), command.get(), "click/" + click.getId());
+                case Origin.Direct(var channel) ->
+                    said(
+                            click,
+                            Spot.direct(channel, click.getMessageId(), user.getId()),
+                            command.get(),
+                            "click/" + click.getId());
+                case Origin.Elsewhere _ -> answers.refused(click, NOT_THERE);
+            }
+            return;
+        }
+        onCard(click);
+    }
+
+    private void onCard(ButtonInteraction click) {
         var press = press(click, click.getComponentId(), click.getMessageId());
         if (press.isEmpty()) {
             answers.refused(click, NOT_THERE);
@@ -80,6 +101,7 @@ final class Clicks {
     }
 
     private void shown(ButtonInteraction click, ButtonTag tag, Spot spot) {
+        answers.expect(spot);
         forms.show(tag.digest(), spot);
         answers.taken(click, spot);
     }
@@ -138,7 +160,7 @@ final class Clicks {
                     IncomingMessages.account(spot.user()),
                     spot.place(),
                     words,
-                    Manner.ADDRESSED,
+                    spot.isDirect() ? Manner.PRIVATE : Manner.ADDRESSED,
                     Optional.of(delivery)));
         } catch (RuntimeException e) {
             LOG.error("A press of Discord could not be kept", e);

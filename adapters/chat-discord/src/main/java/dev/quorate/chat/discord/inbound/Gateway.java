@@ -189,12 +189,14 @@ public final class Gateway implements AutoCloseable {
                 .addEventListeners(reception, (EventListener) event -> happened(event, end));
     }
 
-    private void happened(GenericEvent event, BlockingQueue<Integer> end) {
+    /// Events of JDA run side by side, so the news of a loss may come after that of the resumption.
+    private synchronized void happened(GenericEvent event, BlockingQueue<Integer> end) {
         switch (event) {
             case ReadyEvent _ -> connected("connected to the gateway");
             case SessionRecreateEvent _ -> connected("connected to the gateway, with a new session");
             case SessionResumeEvent _ -> connected("connected to the gateway, where it was left");
-            case SessionDisconnectEvent _ -> {
+            case SessionDisconnectEvent _
+            when event.getJDA().getStatus() != JDA.Status.CONNECTED -> {
                 reach = new ConnectionState.Connecting("the connection was lost");
                 LOG.info("Discord: the connection was lost; connecting again");
             }

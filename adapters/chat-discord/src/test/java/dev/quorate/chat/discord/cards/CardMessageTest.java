@@ -59,7 +59,9 @@ final class CardMessageTest {
         for (var card : cards().values()) {
             var json = RenderedJson.of(CardMessage.of(card));
             assertThat(json.path("embeds")).isEmpty();
-            assertThat(read(CardMessage.of(card))).contains("Risk: ", "Quorum during: at worst", "\n1. ");
+            assertThat(read(CardMessage.of(card)).contains("Quorum during: at worst"))
+                    .as("a forecast")
+                    .isEqualTo(card.state() == RunState.WAITING);
         }
         assertThat(read(message("waiting")))
                 .contains(
@@ -116,8 +118,7 @@ final class CardMessageTest {
             var shown = read(CardMessage.of(card));
             assertThat(CardMessage.showsAll(card)).isTrue();
             for (var number = 1; number <= plan.steps().size(); number++) {
-                assertThat(shown)
-                        .contains(number + ". " + plan.step(number).title().replace("://", "[:]//"));
+                assertThat(shown).contains(number + ". " + plan.step(number).title());
             }
             assertThat(shown).contains(plan.digest().hex());
         }

@@ -67,10 +67,7 @@ final class HostileTextTest extends RenderingContract<MessageCreateData> {
                 Measure.isWithinLimits(modal);
                 assertThat(Oracle.alive(RenderedJson.of(modal))).isEmpty();
             }
-            for (var call : List.of(
-                    RENDERING.call(card, List.of(BOB)),
-                    RENDERING.reminder(card, List.of(BOB)),
-                    RENDERING.expired(card, BOB))) {
+            for (var call : List.of(RENDERING.call(card, List.of(BOB)), RENDERING.reminder(card, List.of(BOB)))) {
                 Measure.isWithinLimits(call);
                 assertThat(Oracle.alive(RenderedJson.of(call), Set.of(BOB))).isEmpty();
             }

@@ -16,6 +16,9 @@ final class Oracle {
     /// What stands below a card, in small letters.
     private static final String SMALL_PRINT = "-# Run ";
 
+    /// The days on which the scenes play. No hostile line names them.
+    private static final String OUR_TIME = "<t:1795\\d{6}:[TR]>";
+
     private static final Set<String> LETTERS = Set.of("plain", "bold", "code", "fence");
     private static final Set<Integer> INVISIBLE = Set.of(
             (int) Character.CONTROL,
@@ -90,14 +93,16 @@ final class Oracle {
         for (var piece : Reading.of(isSmallPrint ? text.substring(3) : text)) {
             var isCall = piece.kind().equals("user")
                     && called.contains(piece.text().substring(2, piece.text().length() - 1));
-            if (!LETTERS.contains(piece.kind()) && !isCall) {
+            if (!LETTERS.contains(piece.kind()) && !isCall && !piece.text().matches(OUR_TIME)) {
                 found.add(piece.kind() + " `" + piece.text() + "` in " + text);
             }
         }
-        raw(called.stream().reduce(text, (left, id) -> left.replace("<@" + id + ">", "")));
+        raw(called.stream()
+                .reduce(text, (left, id) -> left.replace("<@" + id + ">", ""))
+                .replace("://", ""));
     }
 
-    /// What servers and notifications look for in the letters as they were posted, in code too.
+    /// What servers and notifications look for in the letters as they were posted, in code too. `Reading` finds links.
     private void raw(String text) {
         var lower = text.toLowerCase(Locale.ROOT);
         for (var sign : List.of("@", "://", "mailto:", "www.", "discord.", "discordapp.")) {

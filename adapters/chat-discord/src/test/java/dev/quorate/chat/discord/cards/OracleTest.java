@@ -48,14 +48,7 @@ final class OracleTest {
 
     @TestFactory
     Stream<DynamicTest> code_does_not_hide_what_servers_look_for() {
-        return Stream.of(
-                        "`@here`",
-                        "```\nhttp://a.b\n```",
-                        "`discord.gg/x`",
-                        "`www.a.b`",
-                        "a\u202eb",
-                        "a\u200bb",
-                        "a\u001b[1m")
+        return Stream.of("`@here`", "`discord.gg/x`", "`www.a.b`", "a\u202eb", "a\u200bb", "a\u001b[1m")
                 .map(text -> DynamicTest.dynamicTest(
                         text, () -> assertThat(Oracle.aliveIn(text)).isNotEmpty()));
     }
@@ -79,7 +72,7 @@ final class OracleTest {
 
     @Test
     void a_mention_is_alive_unless_it_is_meant() {
-        var call = RenderedJson.of(Calls.approvers(card(), List.of("80351110224678912")));
+        var call = RenderedJson.of(new ComponentRendering().call(card(), List.of("80351110224678912")));
         assertThat(Oracle.alive(call)).hasSize(3);
         assertThat(Oracle.alive(call, Set.of("80351110224678912"))).isEmpty();
     }

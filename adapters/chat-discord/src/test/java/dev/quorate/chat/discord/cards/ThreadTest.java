@@ -46,8 +46,7 @@ final class ThreadTest {
     void a_step_begins_with_what_became_of_it() {
         var line = new Notice.StepChanged(
                 Scenes.RUN, PLAN, Mark.forward(3), Notice.StepState.VERIFIED, "ok  step 3 of 14: member is gone");
-        assertThat(RENDERING.line(line).message().getContent())
-                .isEqualTo("**Verified:** step 3 of 14: member is gone (plan 7f3a91c2)");
+        assertThat(RENDERING.line(line).message().getContent()).isEqualTo("**Verified:** step 3 of 14: member is gone");
     }
 
     @Test
@@ -102,16 +101,13 @@ final class ThreadTest {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
         var call = RENDERING.call(card, List.of(BOB, CAROL, "everyone", "&165511591545143296", "1|x", "alice", ""));
         Measure.isWithinLimits(call);
-        RenderedJson.matches(
-                "calls", List.of(call, RENDERING.reminder(card, List.of(BOB)), RENDERING.expired(card, CAROL)));
+        RenderedJson.matches("calls", List.of(call, RENDERING.reminder(card, List.of(BOB))));
         assertThat(call.getContent()).endsWith(" <@" + BOB + "> <@" + CAROL + ">");
         assertThat(call.getMentionedUsers()).containsExactlyInAnyOrder(BOB, CAROL);
         assertThat(Oracle.alive(RenderedJson.of(call), Set.of(BOB, CAROL))).isEmpty();
         assertThat(call.isSuppressedNotifications()).isFalse();
         assertThat(RENDERING.reminder(card, List.of(BOB)).getContent()).contains("Half of the time is gone");
-        assertThat(RENDERING.expired(card, CAROL).getContent())
-                .contains("Ask again")
-                .endsWith("<@" + CAROL + ">");
+
         assertThat(RENDERING.call(card, List.of("nobody")).getMentionedUsers()).isEmpty();
     }
 
@@ -127,12 +123,12 @@ final class ThreadTest {
     }
 
     @Test
-    void an_excerpt_has_head_and_tail_and_the_file_has_everything() {
+    void an_excerpt_has_the_end_and_the_file_has_everything() {
         var excerpt = RENDERING.excerpt(Scenes.about(8), lines(412), 412);
         Measure.isWithinLimits(excerpt);
         RenderedJson.matches("excerpt", List.of(excerpt));
         assertThat(CardMessageTest.read(excerpt))
-                .contains("| line 8\n... 392 lines omitted, see file\n| line 401")
+                .contains("412 lines", "| line 409")
                 .endsWith("| line 412");
         var file = HostOutput.log(Scenes.about(8), lines(412));
         var body = String.join("\n", lines(412)) + "\n";
@@ -174,16 +170,18 @@ final class ThreadTest {
     }
 
     @Test
-    void no_line_of_a_host_no_card_and_no_call_shares_a_message() {
+    void no_line_of_a_host_and_no_card_shares_a_message() {
         var line = RENDERING.words("verified");
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
-        for (var other : List.of(
-                RENDERING.excerpt(Scenes.about(8), lines(3), 3),
-                RENDERING.card(card),
-                RENDERING.call(card, List.of(BOB)))) {
+        for (var other : List.of(RENDERING.excerpt(Scenes.about(8), lines(3), 3), RENDERING.card(card))) {
             assertThat(RENDERING.joined(line, other)).isEmpty();
             assertThat(RENDERING.joined(other, line)).isEmpty();
         }
+        assertThat(RENDERING
+                        .joined(line, RENDERING.call(card, List.of(BOB)))
+                        .orElseThrow()
+                        .getMentionedUsers())
+                .containsExactly(BOB);
     }
 
     @Test
@@ -235,6 +233,8 @@ final class ThreadTest {
                 new Notice.HealthSeen(Scenes.RUN.value(), false, "health: 3 voters, 2 healthy, quorum 2, can lose 0"),
                 new Notice.HealthSeen("", true, "prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
+                new Notice.Offered("I do not know that.", List.of("health", "members")),
+                new Notice.AlreadyAsked(Scenes.waiting(Scenes.replace(), Scenes.ONE)),
                 new Notice.Broken("", "I cannot write my record; nothing was begun. Free some disk."),
                 new Notice.HostSpill(
                         new Notice.HostLines(

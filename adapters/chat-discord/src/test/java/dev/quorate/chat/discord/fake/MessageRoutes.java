@@ -2,6 +2,9 @@ package dev.quorate.chat.discord.fake;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +14,10 @@ final class MessageRoutes {
     /// Discord says "the past few minutes".
     private static final Duration NONCE_LIVES = Duration.ofMinutes(3);
 
+    /// In a minute. Discord does not publish the number.
+    private static final int OLD_EDITS = 12;
+
+    private final List<Instant> oldEdits = new ArrayList<>();
     private final World world;
     private final Ledger ledger;
     private final FakeMessages messages;
@@ -109,6 +116,17 @@ final class MessageRoutes {
             throw new Refused(403, 50_005, "Cannot edit a message authored by another user");
         }
         threads.requireOpen("edit", room);
+        if (OffsetDateTime.parse(Json.text(message, "timestamp"))
+                .plusHours(1)
+                .toInstant()
+                .isBefore(world.now())) {
+            oldEdits.removeIf(at -> at.plusSeconds(60).isBefore(world.now()));
+            if (oldEdits.size() >= OLD_EDITS) {
+                ledger.add("edit: too many of old messages");
+                throw new Refused(429, 30_046, "Maximum number of edits to messages older than 1 hour reached.");
+            }
+            oldEdits.add(world.now());
+        }
         drafts.check("edit", room, call, call.body(), Optional.of(message));
         messages.change(room, message, call.body(), call.files());
         said("edit", room, message, call.body(), false);

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Which accounts and rooms decide nothing, and what to do about it. Pure. A room that other organizations can
-/// see, or may see tomorrow, decides nothing; one that is shared among workspaces of the same organization
-/// neither, because whoever administers the other workspace says who is in it.
+/// see, or may see tomorrow, decides nothing. In an Enterprise Grid the whole
+/// organization is ours: who may approve is named in the configuration, by an id that is the same in all workspaces.
 final class AccountEligibility {
     private static final String WHAT = "I did not count this.";
     private static final String MEMBER = "Let a full member of this workspace do it.";
@@ -27,7 +27,9 @@ final class AccountEligibility {
         if (user.isBot() || user.isWorkflowBot() || user.isConnectorBot() || user.isAppUser() || isSlackbot(user)) {
             return no("This Slack account is a program.", MEMBER);
         }
-        if (user.isStranger() || !home.team().equals(user.getTeamId()) || isForeign(enterprise(user), home)) {
+        if (user.isStranger()
+                || !(home.team().equals(user.getTeamId()) || isColleague(user, home))
+                || isForeign(enterprise(user), home)) {
             return no("This Slack account belongs to another workspace.", MEMBER);
         }
         if (user.isRestricted() || user.isUltraRestricted()) {
@@ -52,11 +54,12 @@ final class AccountEligibility {
         if (room.isExtShared() || room.isPendingExtShared() || hasOthers(room.getPendingShared())) {
             return no("This channel is shared with another organization, or about to be.", ROOM);
         }
-        if (room.isShared() || room.isOrgShared() || room.isGlobalShared() || room.isOrgDefault()) {
+        var ofOurGrid = room.isOrgShared() && !home.enterprise().isEmpty();
+        if (!ofOurGrid && (room.isShared() || room.isOrgShared() || room.isGlobalShared() || room.isOrgDefault())) {
             return no("This channel is shared with other workspaces.", ROOM);
         }
         if (isForeign(Objects.requireNonNullElse(room.getEnterpriseId(), ""), home)
-                || isElsewhere(room.getContextTeamId(), home)) {
+                || (!ofOurGrid && isElsewhere(room.getContextTeamId(), home))) {
             return no("This channel belongs to another workspace.", ROOM);
         }
         if (!room.isMember()) {
@@ -74,6 +77,15 @@ final class AccountEligibility {
                 WHAT,
                 "Slack did not tell me who this account is and where this was said: " + why + ".",
                 "Say it again in a minute; if it stays so, ask whoever runs the bot for `quorate check`.");
+    }
+
+    /// In our organization, and still in one of its workspaces.
+    private static boolean isColleague(User user, Directory.Home home) {
+        var grid = user.getEnterpriseUser();
+        return grid != null
+                && !home.enterprise().isEmpty()
+                && home.enterprise().equals(grid.getEnterpriseId())
+                && hasOthers(grid.getTeams());
     }
 
     private static boolean isSlackbot(User user) {

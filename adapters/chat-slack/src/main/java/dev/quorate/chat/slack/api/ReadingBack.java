@@ -38,17 +38,10 @@ final class ReadingBack {
         }
         Result<AuthTestResponse> asked = api.call(
                 "auth.test", (slack, token) -> slack.authTest(request -> request.token(token)), answer -> answer);
-        return switch (asked) {
-            case Result.Done<AuthTestResponse>(var answer) -> {
-                self = answer;
-                yield pages(answer, channel, thread, since);
-            }
-            case Result.Later<AuthTestResponse>(var pause) -> new Result.Later<>(pause);
-            case Result.Unreached<AuthTestResponse>(var why) -> new Result.Unreached<>(why);
-            case Result.Unknown<AuthTestResponse>(var why) -> new Result.Unknown<>(why);
-            case Result.Refused<AuthTestResponse>(var error, var whatToDo, var reach) ->
-                new Result.Refused<>(error, whatToDo, reach);
-        };
+        return asked.then(answer -> {
+            self = answer;
+            return pages(answer, channel, thread, since);
+        });
     }
 
     private Result<List<ChatClient.Ours>> pages(
@@ -58,7 +51,7 @@ final class ReadingBack {
         for (var page = 0; page < PAGES; page++) {
             var outcome = inTurn(channel, thread, since, cursor);
             if (!(outcome instanceof Result.Done<Page>(var read))) {
-                return failed(outcome);
+                return outcome.map(_ -> List.of());
             }
             read.messages().stream()
                     .filter(message -> isFrom(me, message))
@@ -130,16 +123,5 @@ final class ReadingBack {
                         .map(com.slack.api.model.File::getTitle)
                         .filter(Objects::nonNull)
                         .toList());
-    }
-
-    private static Result<List<ChatClient.Ours>> failed(Result<Page> outcome) {
-        return switch (outcome) {
-            case Result.Done<Page> _ -> throw new IllegalStateException("it did not fail");
-            case Result.Later<Page>(var pause) -> new Result.Later<>(pause);
-            case Result.Unreached<Page>(var why) -> new Result.Unreached<>(why);
-            case Result.Unknown<Page>(var why) -> new Result.Unknown<>(why);
-            case Result.Refused<Page>(var error, var whatToDo, var reach) ->
-                new Result.Refused<>(error, whatToDo, reach);
-        };
     }
 }

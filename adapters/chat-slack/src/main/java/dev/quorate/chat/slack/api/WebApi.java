@@ -4,6 +4,7 @@ import com.slack.api.Slack;
 import com.slack.api.methods.MethodsClient;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
+import com.slack.api.model.view.View;
 import dev.quorate.chat.slack.cards.BlockKit;
 import dev.quorate.chat.slack.cards.Message;
 import dev.quorate.core.delivery.Body;
@@ -26,6 +27,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     private final Uploading uploading;
     private final ReadingBack readingBack;
     private final Pauses pauses;
+    private final ResponseUrls responses;
 
     /// `apiUrl` is the base of the Web API with its slash, `https://slack.com/api/`.
     public WebApi(String apiUrl, Token token, Clock clock) {
@@ -34,6 +36,27 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
         uploading = new Uploading(slack, this);
         readingBack = new ReadingBack(this, clock);
         pauses = new Pauses(clock);
+        responses = new ResponseUrls(slack.http(), apiUrl, clock);
+    }
+
+    public void answerAt(String channel, String user, String url) {
+        responses.keep(channel, user, url);
+    }
+
+    public Result<Boolean> open(String trigger, View form) {
+        return call(
+                "views.open",
+                (slack, secret) -> slack.viewsOpen(
+                        request -> request.token(secret).triggerId(trigger).viewAsString(BlockKit.json(form))),
+                _ -> true);
+    }
+
+    public Result<Boolean> publish(String user, View home) {
+        return call(
+                "views.publish",
+                (slack, secret) -> slack.viewsPublish(
+                        request -> request.token(secret).userId(user).viewAsString(BlockKit.json(home))),
+                _ -> true);
     }
 
     @Override
@@ -70,6 +93,9 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
 
     @Override
     public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, Message message) {
+        if (responses.answer(channel, user, message)) {
+            return new Result.Done<>(true);
+        }
         return call(
                 "chat.postEphemeral",
                 (slack, secret) -> slack.chatPostEphemeral(request -> request.token(secret)

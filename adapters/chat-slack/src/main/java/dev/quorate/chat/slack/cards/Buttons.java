@@ -62,4 +62,19 @@ final class Buttons {
     private static String brief(Card card) {
         return card.request().plan().digest().brief();
     }
+
+    /// Each says its own label.
+    static List<LayoutBlock> saying(List<String> commands) {
+        return commands.isEmpty()
+                ? List.of()
+                : List.of(ActionsBlock.builder()
+                        .elements(commands.stream()
+                                .<BlockElement>map(command -> ButtonElement.builder()
+                                        .actionId(ButtonId.SAY + command)
+                                        .value(command)
+                                        .text(Paper.words(command))
+                                        .build())
+                                .toList())
+                        .build());
+    }
 }

@@ -14,6 +14,8 @@ import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Lines as blocks. Rich text is used throughout: its text elements are shown letter by letter, so that
 /// there is no markup to escape.
@@ -60,20 +62,29 @@ final class Paper {
         return blocks;
     }
 
-    /// One line with mentions of these members after it.
-    static LayoutBlock calling(Line line, List<String> members) {
-        var elements = new ArrayList<>(elements(List.of(line)));
-        for (var member : members) {
-            elements.add(text(" ", Line.Style.PLAIN));
-            elements.add(RichTextSectionElement.User.builder().userId(member).build());
-        }
-        return rich(RichTextSectionElement.builder().elements(elements).build());
-    }
-
     static Message message(Sheet sheet) {
         var blocks = new ArrayList<>(lines(sheet.lines()));
         blocks.addAll(preformatted(sheet.columns()));
-        return new Message(fallback(sheet.text()), blocks);
+        // Nothing but a member id becomes a mention.
+        var members = sheet.calls().stream()
+                .filter(id -> id.matches("[UW][A-Z0-9]{1,29}"))
+                .toList();
+        if (!members.isEmpty()) {
+            blocks.add(rich(RichTextSectionElement.builder()
+                    .elements(members.stream()
+                            .flatMap(id -> Stream.<RichTextElement>of(
+                                    RichTextSectionElement.User.builder()
+                                            .userId(id)
+                                            .build(),
+                                    text(" ", Line.Style.PLAIN)))
+                            .toList())
+                    .build()));
+        }
+        blocks.addAll(Buttons.saying(sheet.buttons()));
+        return new Message(
+                fallback(sheet.text())
+                        + members.stream().map(id -> " <@" + id + ">").collect(Collectors.joining()),
+                blocks);
     }
 
     static Rendered<Message> rendered(Sheet sheet) {
@@ -119,7 +130,8 @@ final class Paper {
             if (!elements.isEmpty()) {
                 elements.add(text("\n", Line.Style.PLAIN));
             }
-            line.spans().forEach(span -> elements.add(text(span.text(), span.style())));
+            line.spans()
+                    .forEach(span -> elements.add(span.second() == 0 ? text(span.text(), span.style()) : time(span)));
         }
         return elements.isEmpty() ? List.of(text(" ", Line.Style.PLAIN)) : elements;
     }
@@ -127,7 +139,7 @@ final class Paper {
     private static RichTextSectionElement.Text text(String text, Line.Style style) {
         var element = RichTextSectionElement.Text.builder().text(text);
         return switch (style) {
-            case PLAIN -> element.build();
+            case PLAIN, TIME, RELATIVE -> element.build();
             case BOLD ->
                 element.style(RichTextSectionElement.TextStyle.builder()
                                 .bold(true)
@@ -139,6 +151,14 @@ final class Paper {
                                 .build())
                         .build();
         };
+    }
+
+    private static RichTextElement time(Line.Span span) {
+        return RichTextSectionElement.Date.builder()
+                .timestamp((int) span.second())
+                .format(span.style() == Line.Style.TIME ? "{time_secs}" : "{ago}")
+                .fallback(span.text())
+                .build();
     }
 
     private static RichTextBlock rich(RichTextElement part) {

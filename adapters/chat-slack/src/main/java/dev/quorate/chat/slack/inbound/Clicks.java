@@ -182,7 +182,7 @@ final class Clicks {
     }
 
     private boolean isOurs(@Nullable String team) {
-        return self.team().equals(team);
+        return self.mayBeOurs(team);
     }
 
     /// Slack names the team of the user in most payloads, not in all.

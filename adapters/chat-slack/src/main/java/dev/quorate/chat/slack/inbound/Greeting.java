@@ -40,7 +40,9 @@ final class Greeting implements Opening {
                 "bot-token-file",
                 () -> slack.methods(botToken).authTest(request -> request),
                 answer -> new Self(
-                        Objects.requireNonNull(answer.getUserId()), Objects.requireNonNull(answer.getTeamId())));
+                        Objects.requireNonNull(answer.getUserId()),
+                        Objects.requireNonNull(answer.getTeamId()),
+                        Objects.requireNonNullElse(answer.getEnterpriseId(), "")));
     }
 
     Result<String> socketAddress() {

@@ -10,6 +10,7 @@ import com.slack.api.bolt.util.SlackRequestParser;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// One delivery, however it came, through Bolt to the Reception.
 final class Intake {
@@ -18,7 +19,10 @@ final class Intake {
     private final App app;
     private final SlackRequestParser parser;
 
-    Intake(Slack slack, Reception reception) {
+    private final Consumer<JsonObject> surfaces;
+
+    Intake(Slack slack, Reception reception, Consumer<JsonObject> surfaces) {
+        this.surfaces = surfaces;
         var config = new AppConfig();
         app = new App(config, slack, List.of(reception));
         parser = new SlackRequestParser(config);
@@ -26,6 +30,7 @@ final class Intake {
 
     /// The payload of an envelope of Socket Mode.
     Response envelope(JsonObject payload) throws Exception {
+        surfaces.accept(payload);
         return isKnown(payload) ? run(payload.toString(), Map.of(), true) : Response.ok();
     }
 
@@ -33,9 +38,11 @@ final class Intake {
     Response body(String body, Map<String, List<String>> headers) throws Exception {
         if (body.startsWith("{")) {
             var payload = Field.object(body);
+            payload.ifPresent(surfaces);
             return payload.isPresent() && isKnown(payload.get()) ? run(body, headers, false) : Response.ok();
         }
         var payload = FormBody.field(body, "payload").flatMap(Field::object);
+        payload.ifPresent(surfaces);
         return payload.filter(Intake::isKnown).isPresent()
                         || FormBody.field(body, "command").isPresent()
                 ? run(body, headers, false)

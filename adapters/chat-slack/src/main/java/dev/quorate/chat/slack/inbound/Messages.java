@@ -90,7 +90,7 @@ final class Messages {
     }
 
     private boolean isOurTeam(String team) {
-        return team.isEmpty() || team.equals(self.team());
+        return team.isEmpty() || self.mayBeOurs(team);
     }
 
     /// A mention in a channel arrives twice, as a mention and as a message; the mention counts.

@@ -90,7 +90,7 @@ final class Reception implements Middleware {
     }
 
     private void commanded(SlashCommandPayload command) {
-        if (!self.team().equals(command.getTeamId())) {
+        if (!self.mayBeOurs(command.getTeamId())) {
             return;
         }
         var channel = Objects.requireNonNullElse(command.getChannelId(), "");

@@ -1,7 +1,15 @@
 package dev.quorate.chat.slack.inbound;
 
+import org.jspecify.annotations.Nullable;
+
 /// Who we are at Slack, as auth.test says.
 ///
 /// - `user`: the bot's own member id, `U0...`
 /// - `team`: its workspace, `T0...`
-public record Self(String user, String team) {}
+/// - `enterprise`: its organization in an Enterprise Grid, else empty
+public record Self(String user, String team, String enterprise) {
+    /// In a Grid colleagues have other workspaces, which no delivery lists. Each ask and vote looks the account up.
+    boolean mayBeOurs(@Nullable String other) {
+        return team.equals(other) || !enterprise.isEmpty();
+    }
+}

@@ -1,11 +1,13 @@
 package dev.quorate.chat.slack.inbound;
 
+import com.google.gson.JsonObject;
 import com.slack.api.Slack;
 import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,7 +26,8 @@ public record SlackListener(
         Aside aside,
         Consumer<String> changed,
         Predicate<String> isAbsent,
-        Clock clock) {
+        Clock clock,
+        BiConsumer<Self, JsonObject> surfaces) {
     public Way bySocket(String appToken) {
         var greeting = new Greeting(slack, botToken, Optional.of(appToken));
         return new SocketWay(slack, appToken, greeting, intakes(greeting), clock);
@@ -48,6 +51,7 @@ public record SlackListener(
                         handler,
                         new Messages(self, messageIndex, handler, new Outsiders(aside, clock), changed::accept),
                         new Clicks(self, messageIndex, handler, modals, opening, aside, clock),
-                        isAbsent));
+                        isAbsent),
+                payload -> surfaces.accept(self, payload));
     }
 }

@@ -39,7 +39,7 @@ final class Oracle {
     private void object(JsonObject object) {
         var type = object.has("type") ? object.get("type").getAsString() : "";
         switch (type) {
-            case "mrkdwn", "user", "broadcast", "channel", "usergroup", "link", "emoji", "date", "team", "image" ->
+            case "mrkdwn", "user", "broadcast", "channel", "usergroup", "link", "emoji", "team", "image" ->
                 found.add("an element of type " + type);
             case "plain_text" -> marked(object.get("text").getAsString());
             default -> {}

@@ -13,6 +13,7 @@ import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,7 @@ final class ThreadTest {
         var line = new Notice.StepChanged(
                 Scenes.RUN, PLAN, Mark.forward(3), Notice.StepState.VERIFIED, "ok  step 3 of 14: member is gone");
         assertThat(CardMessageTest.read(RENDERING.line(line).message()))
-                .isEqualTo("Verified: step 3 of 14: member is gone (plan 7f3a91c2)");
+                .isEqualTo("Verified: step 3 of 14: member is gone");
     }
 
     @Test
@@ -66,14 +67,13 @@ final class ThreadTest {
     @Test
     void only_member_ids_are_mentioned() {
         var card = Scenes.waiting(Scenes.replace(), Scenes.ONE);
-        var call = Calls.approvers(card, List.of("U024BE7LH", "W02", "!here", "S1", "U1|x"));
+        var call = RENDERING.call(card, List.of("U024BE7LH", "W02", "!here", "S1", "U1|x"));
         RenderedJson.isWithinLimits(call);
         assertThat(call.text()).contains("<@U024BE7LH> <@W02>").doesNotContain("here>", "<@S1", "|x");
         assertThat(RenderedJson.of(call).get("blocks").toString())
                 .contains("\"user_id\":\"U024BE7LH\"", "\"user_id\":\"W02\"")
                 .doesNotContain("S1");
-        assertThat(Calls.reminder(card, List.of("U1")).text()).contains("Half of the time is gone", "<@U1>");
-        assertThat(Calls.expired(card, "U1").text()).contains("Ask again", "<@U1>");
+        assertThat(RENDERING.reminder(card, List.of("U1")).text()).contains("Half of the time is gone", "<@U1>");
     }
 
     @Test
@@ -88,11 +88,11 @@ final class ThreadTest {
     }
 
     @Test
-    void an_excerpt_has_head_and_tail_and_the_file_has_everything() {
+    void an_excerpt_has_the_end_and_the_file_has_everything() {
         var excerpt = excerpt(Scenes.about(8), lines(412));
         RenderedJson.isWithinLimits(excerpt.message());
         assertThat(CardMessageTest.read(excerpt.message()))
-                .contains("| line 8\n... 392 lines omitted, see file\n| line 401")
+                .contains("412 lines", "| line 409")
                 .endsWith("| line 412");
         var file = excerpt.file().orElseThrow();
         var body = String.join("\n", lines(412)) + "\n";
@@ -137,5 +137,14 @@ final class ThreadTest {
 
     private static Rendered<Message> excerpt(Notice.HostLines about, List<String> all) {
         return Paper.rendered(HostOutput.excerpt(about, all, MessageLimits.SHEET));
+    }
+
+    @Test
+    void errors_come_first_and_once_for_each_kind() {
+        var all = new ArrayList<>(lines(40));
+        all.addAll(9, List.of("panic: index 7 is out of range", "panic: index 8 is out of range"));
+        assertThat(CardMessageTest.read(excerpt(Scenes.about(8), all).message()))
+                .containsSubsequence("Errors first", "index 7", "more like it", "line 40")
+                .doesNotContain("index 8");
     }
 }

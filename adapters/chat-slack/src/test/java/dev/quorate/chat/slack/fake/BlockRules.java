@@ -91,6 +91,10 @@ final class BlockRules {
             return;
         }
         var element = block.getAsJsonObject("element");
+        if (Limits.string(element, "type").equals("static_select")) {
+            menu(element, found.in("element"));
+            return;
+        }
         found.when(
                 !Limits.string(element, "type").equals("plain_text_input"), "element.type", "is not plain_text_input");
         found.most("element.action_id", Limits.string(element, "action_id").length(), ID);
@@ -136,5 +140,22 @@ final class BlockRules {
     static JsonArray array(JsonObject in, String key) {
         var value = in.get(key);
         return value != null && value.isJsonArray() ? value.getAsJsonArray() : new JsonArray();
+    }
+
+    private static void menu(JsonObject menu, Violations found) {
+        var options = array(menu, "options");
+        found.when(options.isEmpty(), "options", "are missing");
+        found.most("options", options.size(), 100);
+        found.when(
+                menu.has("initial_option") && !options.contains(menu.get("initial_option")),
+                "initial_option",
+                "is no option");
+        options.forEach(option -> {
+            TextRules.plain(option.getAsJsonObject().get("text"), found.in("options"), 75);
+            found.most(
+                    "options.value",
+                    Limits.string(option.getAsJsonObject(), "value").length(),
+                    150);
+        });
     }
 }

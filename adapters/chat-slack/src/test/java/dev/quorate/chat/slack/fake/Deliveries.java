@@ -12,7 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Everything on its way to the bot. What is not acknowledged within three seconds is noted and sent again, up
+/// Everything on its way to the bot. What is not acknowledged within three seconds is noted. An event is sent again, up
 /// to three times; what was in a socket that closed is sent again without a note.
 final class Deliveries implements AutoCloseable {
     private static final int MOST_ATTEMPTS = 3;
@@ -118,7 +118,7 @@ final class Deliveries implements AutoCloseable {
             ledger.add("not acknowledged within 3 s: " + late.type() + " " + late.payload());
             all.remove(late);
             byEnvelope.remove(late.envelope());
-            if (late.attempt() < MOST_ATTEMPTS) {
+            if (late.type().equals("events_api") && late.attempt() < MOST_ATTEMPTS) {
                 begin(late.type(), late.payload(), late.attempt() + 1);
             }
         });

@@ -80,7 +80,7 @@ public final class FakeSlack implements AutoCloseable {
             if (workspace.findUser(id).isEmpty()) {
                 workspace.user(id);
             }
-            return new Person(id, workspace, deliveries);
+            return new Person(id, workspace, deliveries, apiUrl().replace("/api/", "/actions/"));
         }
     }
 
@@ -306,5 +306,10 @@ public final class FakeSlack implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /// The workspace is one of this Enterprise Grid.
+    public void joinsGrid(String enterprise) {
+        workspace.enterprise = enterprise;
     }
 }

@@ -6,6 +6,8 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import com.google.gson.JsonParser;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +37,7 @@ final class FakeWebApi implements ResponseDefinitionTransformerV2 {
             "groups:read",
             "im:history",
             "users:read"));
+    private final Map<String, Integer> responses = new HashMap<>();
     private final AtomicLong served = new AtomicLong();
 
     FakeWebApi(Workspace workspace, Ledger ledger, Faults faults, Pace pace, ChatMethods.Echo echo, Sockets sockets) {
@@ -61,6 +64,7 @@ final class FakeWebApi implements ResponseDefinitionTransformerV2 {
                 Map.entry("users.info", lookup::user),
                 Map.entry("files.completeUploadExternal", files::complete),
                 Map.entry("views.open", views::open),
+                Map.entry("views.publish", views::publish),
                 Map.entry("views.update", views::update));
     }
 
@@ -79,6 +83,9 @@ final class FakeWebApi implements ResponseDefinitionTransformerV2 {
         served.incrementAndGet();
         var request = event.getRequest();
         var path = request.getUrl().split("\\?", 2)[0];
+        if (path.startsWith("/actions/")) {
+            return responded(path, request);
+        }
         if (path.startsWith("/upload/v1/")) {
             return uploaded(request, path.substring("/upload/v1/".length()));
         }
@@ -183,5 +190,27 @@ final class FakeWebApi implements ResponseDefinitionTransformerV2 {
                         ? response.withHeader("Retry-After", Long.toString(answer.retryAfter()))
                         : response)
                 .build();
+    }
+
+    /// /actions/CHANNEL/USER/ID takes five answers. Unless told otherwise, an answer replaces the message that was
+    /// clicked.
+    private ResponseDefinition responded(String path, LoggedRequest request) {
+        synchronized (workspace) {
+            if (faults.isOutage() || responses.merge(path, 1, Integer::sum) > 5) {
+                return new ResponseDefinitionBuilder().withStatus(404).build();
+            }
+            var message = JsonParser.parseString(request.getBodyAsString()).getAsJsonObject();
+            ledger.addAll("response_url", Limits.violations(message));
+            if (!Json.text(message, "replace_original").equals("false")) {
+                ledger.add("response_url: the card is replaced");
+            }
+            var parts = path.split("/", -1);
+            message.addProperty("user", parts[3]);
+            workspace.findRoom(parts[2]).ifPresent(room -> {
+                room.whispers().add(message);
+                room.sent().add(message.toString());
+            });
+            return response(Answer.ok());
+        }
     }
 }

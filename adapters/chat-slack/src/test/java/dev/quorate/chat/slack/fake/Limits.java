@@ -102,4 +102,12 @@ public final class Limits {
         var value = in.get(key);
         return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
     }
+
+    static List<String> violationsOfHome(JsonObject view) {
+        var found = new Violations("view");
+        found.when(!string(view, "type").equals("home"), "type", "is not home");
+        found.most("blocks", blocks(view, found).size(), VIEW_BLOCKS);
+        each(blocks(view, found), found, true);
+        return found.all();
+    }
 }

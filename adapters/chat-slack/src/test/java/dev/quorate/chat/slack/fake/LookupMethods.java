@@ -18,6 +18,8 @@ final class LookupMethods {
                 "https://fake.slack.com/",
                 "team",
                 "Fake",
+                "enterprise_id",
+                workspace.enterprise,
                 "team_id",
                 Workspace.TEAM,
                 "user",

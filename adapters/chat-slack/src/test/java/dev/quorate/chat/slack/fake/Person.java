@@ -14,10 +14,12 @@ public final class Person {
     private static final Pattern ADDRESS = Pattern.compile("\\b\\d{1,3}(\\.\\d{1,3}){3}\\b");
 
     private final String id;
+    private final String hooks;
     private final Workspace workspace;
     private final Deliveries deliveries;
 
-    Person(String id, Workspace workspace, Deliveries deliveries) {
+    Person(String id, Workspace workspace, Deliveries deliveries, String hooks) {
+        this.hooks = hooks;
         this.id = id;
         this.workspace = workspace;
         this.deliveries = deliveries;
@@ -64,19 +66,32 @@ public final class Person {
             return deliveries.send(
                     "slash_commands",
                     Json.of(
-                            "token", "x",
-                            "team_id", team(),
-                            "team_domain", "fake",
-                            "channel_id", channel,
-                            "channel_name", "ops",
-                            "user_id", id,
-                            "user_name", "somebody",
-                            "command", "/quorate",
-                            "text", words,
-                            "api_app_id", Workspace.APP,
-                            "is_enterprise_install", "false",
-                            "response_url", "https://hooks.invalid/commands/1",
-                            "trigger_id", workspace.nextTrigger()));
+                            "token",
+                            "x",
+                            "team_id",
+                            team(),
+                            "team_domain",
+                            "fake",
+                            "channel_id",
+                            channel,
+                            "channel_name",
+                            "ops",
+                            "user_id",
+                            id,
+                            "user_name",
+                            "somebody",
+                            "command",
+                            "/quorate",
+                            "text",
+                            words,
+                            "api_app_id",
+                            Workspace.APP,
+                            "is_enterprise_install",
+                            "false",
+                            "response_url",
+                            responseUrl(channel),
+                            "trigger_id",
+                            workspace.nextTrigger()));
         }
     }
 
@@ -108,7 +123,9 @@ public final class Person {
                 var name = Json.text(block.getAsJsonObject(), "block_id");
                 if (values.containsKey(name)) {
                     var element = block.getAsJsonObject().getAsJsonObject("element");
-                    var value = Json.of("type", "plain_text_input", "value", values.get(name));
+                    var value = element.has("options")
+                            ? Json.of("type", "static_select", "selected_option", option(element, values.get(name)))
+                            : Json.of("type", "plain_text_input", "value", values.get(name));
                     state.add(name, Json.of(Json.text(element, "action_id"), value));
                 }
             }
@@ -229,7 +246,7 @@ public final class Person {
                 "message",
                 message.deepCopy(),
                 "response_url",
-                "https://hooks.invalid/actions/1",
+                responseUrl(channel),
                 "actions",
                 Json.array(List.of(Json.of(
                         "action_id",
@@ -287,5 +304,28 @@ public final class Person {
     private static String escaped(String words) {
         var safe = words.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         return ADDRESS.matcher(safe).replaceAll("<http://$0|$0>");
+    }
+
+    /// Picks the app's shortcut in the menu of a message.
+    public Delivery usesShortcut(String channel, String ts) {
+        synchronized (workspace) {
+            var payload = click(channel, ts, "", "");
+            payload.remove("actions");
+            payload.remove("container");
+            payload.addProperty("type", "message_action");
+            payload.addProperty("callback_id", "ask");
+            return deliveries.send("interactive", payload);
+        }
+    }
+
+    private static JsonElement option(JsonObject menu, String value) {
+        return menu.getAsJsonArray("options").asList().stream()
+                .filter(one -> Json.text(one.getAsJsonObject(), "value").equals(value))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String responseUrl(String channel) {
+        return hooks + channel + "/" + id + "/" + workspace.nextId("R");
     }
 }

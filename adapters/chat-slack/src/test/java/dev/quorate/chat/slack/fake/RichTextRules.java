@@ -54,6 +54,12 @@ final class RichTextRules {
         found.when(!allowed.contains(type), "elements", "`" + type + "` does not go here");
         found.when(type.equals("text") && Limits.string(leaf, "text").isEmpty(), "elements", "a text element is empty");
         found.when(type.equals("user") && Limits.string(leaf, "user_id").isEmpty(), "elements", "a user has no id");
+        found.when(
+                type.equals("date")
+                        && !(Limits.string(leaf, "timestamp").matches("\\d{1,10}")
+                                && Limits.string(leaf, "format").matches("\\{(time|time_secs|ago)}")),
+                "elements",
+                "a date needs seconds and a known format");
         if (leaf.has("style") && leaf.get("style").isJsonObject()) {
             styles(leaf.getAsJsonObject("style"), found);
         }

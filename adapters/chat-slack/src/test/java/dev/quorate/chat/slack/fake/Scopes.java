@@ -22,6 +22,7 @@ final class Scopes {
             Map.entry("files.getUploadURLExternal", "files:write"),
             Map.entry("files.completeUploadExternal", "files:write"),
             Map.entry("views.open", ""),
+            Map.entry("views.publish", ""),
             Map.entry("views.update", ""));
 
     private Scopes() {}

@@ -3,7 +3,7 @@ package dev.quorate.chat.slack.fake;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
-/// Modals.
+/// Modals and the Home tab.
 final class ViewMethods {
     private final Workspace workspace;
     private final Ledger ledger;
@@ -42,5 +42,11 @@ final class ViewMethods {
         view.addProperty("app_id", Workspace.APP);
         workspace.views().put(id, view);
         return view.deepCopy();
+    }
+
+    Answer publish(Call call) {
+        var view = JsonParser.parseString(call.get("view")).getAsJsonObject();
+        ledger.addAll("views.publish", Limits.violationsOfHome(view));
+        return Answer.ok("view", kept(workspace.nextId("V"), view));
     }
 }

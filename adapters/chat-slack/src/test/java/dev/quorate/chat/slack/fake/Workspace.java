@@ -17,6 +17,7 @@ final class Workspace {
     static final String BOT = "B0BOT0001";
     static final String APP = "A0APP0001";
 
+    volatile String enterprise = "";
     private final Clock clock;
     private final Map<String, JsonObject> users = new HashMap<>();
     private final Map<String, Room> rooms = new HashMap<>();

@@ -44,7 +44,16 @@ final class Listener implements MessageHandler, MessageIndex, ModalForms, Aside 
         var config = new SlackConfig();
         config.setMethodsEndpointUrlPrefix(slack.apiUrl());
         return new SlackListener(
-                Slack.getInstance(config), botToken, this, this, this, this, changed::add, ELSEWHERE::equals, clock);
+                Slack.getInstance(config),
+                botToken,
+                this,
+                this,
+                this,
+                this,
+                changed::add,
+                ELSEWHERE::equals,
+                clock,
+                (_, _) -> {});
     }
 
     /// What hearing costs, or how it fails.

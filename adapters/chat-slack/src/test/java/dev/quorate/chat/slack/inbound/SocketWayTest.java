@@ -486,7 +486,7 @@ final class SocketWayTest {
     private Intake intake() {
         return listener.hearing(slack, new WallClock())
                 .intakes(greeting())
-                .apply(new Self(FakeSlack.BOT_USER, FakeSlack.TEAM));
+                .apply(new Self(FakeSlack.BOT_USER, FakeSlack.TEAM, ""));
     }
 
     private String socketAddress() {

@@ -1,0 +1,78 @@
+package dev.quorate.chat.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.delivery.Result;
+import dev.quorate.core.plan.Refusal;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// What the server says of an account and a channel, asked anew each time.
+public final class Directory implements AutoCloseable {
+    private final Rest rest;
+
+    public Directory(Settings settings) {
+        this(new Rest(settings));
+    }
+
+    Directory(Rest rest) {
+        this.rest = rest;
+    }
+
+    /// Why the bot cannot serve in this channel.
+    public Optional<Refusal> examine(String channel) {
+        return channel(channel).or(() -> doubt("channels/" + channel + "/members/me", "the bot's membership", _ -> ""));
+    }
+
+    Optional<Refusal> channel(String channel) {
+        return doubt(
+                "channels/" + channel,
+                "this channel",
+                found -> found.path("shared").asBoolean() ? "This channel is shared with another server." : "");
+    }
+
+    Optional<Refusal> account(String user, String channel) {
+        return doubt("users/" + user, "this account", Directory::objection)
+                .or(() -> channel(channel))
+                .or(() -> doubt(
+                        "channels/" + channel + "/members/" + user,
+                        "this account's membership of the channel",
+                        _ -> ""));
+    }
+
+    private static String objection(JsonNode user) {
+        if (user.path("delete_at").asLong(-1) != 0) {
+            return "This Mattermost account is deactivated.";
+        }
+        if (user.path("is_bot").asBoolean()) {
+            return "This Mattermost account is a program.";
+        }
+        if (!user.path("remote_id").asText("").isEmpty()) {
+            return "This Mattermost account belongs to another server.";
+        }
+        return user.path("roles").asText().contains("system_guest") ? "This Mattermost account is a guest." : "";
+    }
+
+    private Optional<Refusal> doubt(String path, String what, Function<JsonNode, String> objection) {
+        var unconfirmed = "Mattermost does not confirm " + what + ": ";
+        var later = "Try again in a minute, or use the console.";
+        return switch (rest.get(path).map(objection)) {
+            case Result.Done<String>(var why) ->
+                why.isEmpty()
+                        ? Optional.empty()
+                        : no(why, "Use a full account in a channel of this server alone, or the console.");
+            case Result.Refused<String>(var error, var whatToDo, _) -> no(unconfirmed + error + ".", whatToDo);
+            case Result.Unreached<String>(var why) -> no(unconfirmed + why + ".", later);
+            case Result.Unknown<String>(var why) -> no(unconfirmed + why + ".", later);
+            case Result.Later<String> _ -> no(unconfirmed + "it limits my calls.", later);
+        };
+    }
+
+    private static Optional<Refusal> no(String why, String instead) {
+        return Optional.of(new Refusal("I did nothing.", why, instead));
+    }
+
+    @Override
+    public void close() {
+        rest.close();
+    }
+}

@@ -1,0 +1,137 @@
+package dev.quorate.chat.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.port.Clock;
+import java.net.URLEncoder;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The WebSocket, kept open until the thread is interrupted. After a break the server repeats what was missed, as far
+/// as
+/// it still has it.
+final class Events implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(Events.class);
+    /// The server sends a ping each minute.
+    private static final Duration SILENCE = Duration.ofSeconds(100);
+    private static final int LONGEST = 4 << 20;
+
+    private final Rest rest;
+    private final Posts posts;
+    private final Retry retry;
+    private final Consumer<ConnectionState> state;
+    private String connection = "";
+    private long next;
+    private int failures;
+
+    Events(Rest rest, Posts posts, Clock clock, Consumer<ConnectionState> state) {
+        this.rest = rest;
+        this.posts = posts;
+        this.state = state;
+        retry = new Retry("Mattermost", clock, state);
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (true) {
+                retry.pause(failures++);
+                var why = listen(retry.untilAllowed(() -> rest.get("users/me")));
+                LOG.warn("Mattermost's WebSocket {}; connecting again", why);
+                state.accept(new ConnectionState.Connecting("its WebSocket " + why));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Returns how it ended.
+    private String listen(JsonNode self) throws InterruptedException {
+        var frames = new Frames();
+        WebSocket socket;
+        try {
+            socket = rest.socket(
+                            connection.isEmpty()
+                                    ? ""
+                                    : "?connection_id=" + URLEncoder.encode(connection, StandardCharsets.UTF_8)
+                                            + "&sequence_number=" + next,
+                            frames)
+                    .get();
+        } catch (ExecutionException e) {
+            return "does not open (" + e.getCause() + ")";
+        }
+        try {
+            state.accept(new ConnectionState.Ready("connected"));
+            while (true) {
+                var frame = frames.whole.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
+                if (frame == null || frame.isEmpty()) {
+                    return frame == null ? "fell silent" : "was closed";
+                }
+                heard(self, Rest.parsed(frame.get()));
+                failures = 1;
+                socket.request(1);
+            }
+        } finally {
+            socket.abort();
+        }
+    }
+
+    private void heard(JsonNode self, JsonNode event) {
+        switch (event.path("event").asText()) {
+            case "hello" -> connection = event.at("/data/connection_id").asText();
+            case "posted" -> posts.posted(self, event.path("data"));
+            default -> {}
+        }
+        next = event.path("seq").asLong(next - 1) + 1;
+    }
+
+    /// Hands over one message at a time. An empty one is the end.
+    private static final class Frames implements WebSocket.Listener {
+        private final BlockingQueue<Optional<String>> whole = new LinkedBlockingQueue<>();
+        private final StringBuilder text = new StringBuilder();
+
+        @Override
+        public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
+            if (text.length() < LONGEST) {
+                text.append(part);
+            }
+            if (last) {
+                whole.add(Optional.of(text.toString()));
+                text.setLength(0);
+            } else {
+                socket.request(1);
+            }
+            return null;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onPing(WebSocket socket, ByteBuffer message) {
+            whole.add(Optional.of("{}"));
+            return null;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
+            whole.add(Optional.empty());
+            return null;
+        }
+
+        @Override
+        public void onError(WebSocket socket, Throwable error) {
+            whole.add(Optional.empty());
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.quorate.chat.mattermost;
+
+import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.delivery.Rendered;
+import dev.quorate.core.delivery.SheetRendering;
+import dev.quorate.core.layout.Budget;
+import dev.quorate.core.layout.Headline;
+import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.PlanFacts;
+import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.layout.SmallPrint;
+import dev.quorate.core.layout.StepLines;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Escaped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// What is told, in Mattermost's Markdown. A card names the words to type, because Mattermost does not sign a click.
+final class MarkdownRendering extends SheetRendering<Message> {
+    /// A post holds 16,383 characters. The rest is for 30 mentions.
+    private static final int LONGEST = 14_000;
+    private static final Pattern MARKUP = Pattern.compile("[\\\\`*_\\[\\]<>#|~$&!=+]|^-|:(?=[\\p{Alpha}\\p{Punct}])");
+
+    @Override
+    public Message card(Card card) {
+        return card(card, Headline.of(card), next(card));
+    }
+
+    private static Message card(Card card, String title, Line next) {
+        var end = List.of(next, Line.of(SmallPrint.of(card, false)));
+        return new Message(
+                String.join("\n\n", head(card, title), text(steps(card).lines()), text(end)), List.of());
+    }
+
+    @Override
+    protected Message preview(Card card) {
+        return card(card, "Whole plan: " + card.request().plan().title(), Line.of(""));
+    }
+
+    @Override
+    public boolean showsAll(Card card) {
+        return steps(card).hidden() == 0;
+    }
+
+    private static String head(Card card, String title) {
+        var lines = new ArrayList<>(List.of(Line.bold(title).within(200)));
+        lines.addAll(PlanFacts.soFar(card));
+        lines.addAll(PlanFacts.of(card));
+        var shown = text(lines);
+        return shown.length() < LONGEST * 2 / 3
+                ? shown
+                : text(lines.stream().map(line -> line.within(120)).toList());
+    }
+
+    private static StepLines steps(Card card) {
+        var room = LONGEST - 1_000 - head(card, Headline.of(card)).length();
+        return StepLines.of(card, room, room, line -> markdown(line).length());
+    }
+
+    private static Line next(Card card) {
+        var plan = card.request().plan().digest().brief();
+        var words = switch (card.state()) {
+            case WAITING -> List.of(Ruling.approval(card.request(), card.votes()), "deny " + plan + " because ...");
+            case RUNNING -> List.of("stop " + plan);
+            case STOPPED -> List.of("resume " + plan, "abort " + plan);
+            case NEEDS_PERSON -> List.of("retry " + plan, "abort " + plan);
+            case PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID -> List.<String>of();
+        };
+        return words.isEmpty()
+                ? Line.of("")
+                : Line.bold("Reply with ").andMarked("`" + String.join("` or `", words) + "`");
+    }
+
+    protected Rendered<Message> sheet(Function<Budget, Sheet> within, boolean silent) {
+        var roomy = rendered(within.apply(new Budget(10_000, 2_800, 2_600)));
+        // Marks make a text up to four times as long, and a sheet has up to four lines.
+        return roomy.message().markdown().length() < LONGEST
+                ? roomy
+                : rendered(within.apply(new Budget(3_000, 800, 2_600)));
+    }
+
+    private static Rendered<Message> rendered(Sheet sheet) {
+        var columns = sheet.columns().stream()
+                .map(line -> line.plain().replace("```", "'''") + "\n")
+                .collect(Collectors.joining());
+        var markdown = text(sheet.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
+        return new Rendered<>(new Message(markdown, sheet.calls()), sheet.file());
+    }
+
+    @Override
+    public Optional<Message> joined(Message first, Message next) {
+        return Optional.of(first.markdown() + "\n" + next.markdown())
+                .filter(both -> both.length() < LONGEST / 4 && first.calls().isEmpty())
+                .map(both -> new Message(both, next.calls()));
+    }
+
+    private static String text(List<Line> lines) {
+        return lines.stream().map(MarkdownRendering::markdown).collect(Collectors.joining("\n"));
+    }
+
+    private static String markdown(Line line) {
+        var text = new StringBuilder();
+        for (var span : line.withUrlsAsCode().spans()) {
+            var afterCode = !text.isEmpty() && text.charAt(text.length() - 1) == '`';
+            text.append(
+                    switch (span.style()) {
+                        case CODE -> (afterCode ? " `" : "`") + span.text().replace('`', '\'') + "`";
+                        case BOLD -> inert(span.text()).replaceFirst("\\S(.*\\S)?", "**$0**");
+                        case PLAIN, TIME, RELATIVE -> inert(span.text());
+                    });
+        }
+        return text.toString().strip();
+    }
+
+    /// The server finds a mention after a backslash, too, so its sign is written out.
+    private static String inert(String text) {
+        return MARKUP.matcher(Escaped.defused(text)).replaceAll("\\\\$0");
+    }
+}

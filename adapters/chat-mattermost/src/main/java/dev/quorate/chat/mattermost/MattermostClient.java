@@ -1,0 +1,138 @@
+package dev.quorate.chat.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.delivery.Body;
+import dev.quorate.core.delivery.ChatClient;
+import dev.quorate.core.delivery.Key;
+import dev.quorate.core.delivery.Result;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Posts, edits and files. The key of a post lies in its `props`, which people do not see.
+final class MattermostClient implements ChatClient<Message> {
+    private static final int PAGE = 200;
+    private static final int PAGES = 25;
+
+    private final Rest rest;
+
+    MattermostClient(Rest rest) {
+        this.rest = rest;
+    }
+
+    @Override
+    public Result<String> post(Post<Message> post) {
+        Result<String> text = new Result.Done<>(post.message().markdown());
+        for (var user : post.message().calls()) {
+            text = text.then(soFar -> mention(user).map(name -> soFar + name));
+        }
+        return text.then(markdown -> {
+            var body = draft(post.channel(), post.thread(), markdown);
+            body.withObjectProperty("props").putPOJO("quorate_key", post.key());
+            return id(rest.send("POST", "posts", body));
+        });
+    }
+
+    /// An account that is gone keeps nobody else from being called.
+    private Result<String> mention(String user) {
+        var name = rest.get("users/" + user)
+                .map(found -> "\n@" + found.path("username").asText());
+        return name instanceof Result.Refused<String> ? new Result.Done<>("") : name;
+    }
+
+    @Override
+    public Result<String> update(String channel, String id, Message message) {
+        var edited = id(rest.send(
+                "PUT", "posts/" + id + "/patch", Rest.JSON.createObjectNode().put("message", message.markdown())));
+        // The server denies the permission for a post that was deleted.
+        return edited instanceof Result.Refused<String> no && no.reach() == Result.Reach.UNCLEAR
+                ? new Result.Refused<>(no.error(), no.whatToDo(), Result.Reach.MESSAGE)
+                : edited;
+    }
+
+    /// A real one takes the rights of a system administrator, which the bot should not have.
+    @Override
+    public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, Message message) {
+        return rest.send("POST", "posts", draft(channel, thread, message.markdown()))
+                .map(_ -> true);
+    }
+
+    @Override
+    public Result<String> upload(Upload file, Body content) {
+        return rest.upload(file.channel(), file.fileName(), content).then(stored -> {
+            var body = draft(file.channel(), file.thread(), file.comment());
+            body.putArray("file_ids").add(stored.at("/file_infos/0/id").asText());
+            body.withObjectProperty("props").put("quorate_file", file.title());
+            return id(rest.send("POST", "posts", body));
+        });
+    }
+
+    /// It goes by pages, because the parameter `since` stops at 1,000 posts and does not say which it left out.
+    @Override
+    public Result<List<Ours>> readBack(String channel, Optional<String> thread, Instant since) {
+        return id(rest.get("users/me")).then(me -> {
+            var ours = new ArrayList<Ours>();
+            for (var page = 0; page < PAGES; page++) {
+                var read = rest.get("channels/" + channel + "/posts?per_page=" + PAGE + "&page=" + page);
+                if (!(read instanceof Result.Done<JsonNode>(var list))) {
+                    return read.map(_ -> List.of());
+                }
+                var recent = list.path("order")
+                        .valueStream()
+                        .map(id -> list.path("posts").path(id.asText()))
+                        .filter(post -> post.path("create_at").asLong() >= since.toEpochMilli())
+                        .toList();
+                recent.stream()
+                        .filter(post -> post.path("user_id").asText().equals(me))
+                        .filter(post -> post.path("root_id").asText().equals(thread.orElse("")))
+                        .map(MattermostClient::ours)
+                        .forEach(ours::add);
+                if (recent.size() < PAGE) {
+                    break;
+                }
+            }
+            return new Result.Done<>(List.copyOf(ours.reversed()));
+        });
+    }
+
+    @Override
+    public Result<Boolean> stand(String channel, Optional<String> thread, List<String> ids) {
+        for (var id : ids) {
+            var found = rest.get("posts/" + id);
+            if (found instanceof Result.Refused<JsonNode> no && no.reach() == Result.Reach.MESSAGE) {
+                return new Result.Done<>(false);
+            }
+            if (!(found instanceof Result.Done<JsonNode>)) {
+                return found.map(_ -> false);
+            }
+        }
+        return new Result.Done<>(true);
+    }
+
+    private static Ours ours(JsonNode post) {
+        var props = post.path("props");
+        var key = Optional.ofNullable(props.get("quorate_key"))
+                .map(found -> new Key(
+                        found.path("entry").asLong(),
+                        found.path("with").valueStream().map(JsonNode::asLong).toList(),
+                        found.path("part").asText()));
+        return new Ours(post.path("id").asText(), key, props.findValuesAsText("quorate_file"));
+    }
+
+    private static ObjectNode draft(String channel, Optional<String> thread, String markdown) {
+        var body = Rest.JSON
+                .createObjectNode()
+                .put("channel_id", channel)
+                .put("root_id", thread.orElse(""))
+                .put("message", markdown);
+        // The server fetches no preview of a link in such a post.
+        body.putObject("props").put("unsafe_links", "true");
+        return body;
+    }
+
+    private static Result<String> id(Result<JsonNode> result) {
+        return result.map(json -> json.path("id").asText());
+    }
+}

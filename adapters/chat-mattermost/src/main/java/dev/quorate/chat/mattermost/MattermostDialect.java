@@ -1,0 +1,43 @@
+package dev.quorate.chat.mattermost;
+
+import dev.quorate.core.delivery.Dialect;
+import dev.quorate.core.delivery.Limits;
+import dev.quorate.core.run.Place;
+import java.time.Duration;
+import java.util.Optional;
+
+/// How Mattermost is spoken to. The thread of a place is `USER POST ROOT`; a post at the top level is its own root.
+final class MattermostDialect implements Dialect {
+    static final String CHAT = "mattermost";
+    /// A server that limits calls allows 10 a second by default. Files may have 50 MB on old servers.
+    private static final Limits.Rate RATE = new Limits.Rate(Duration.ofMillis(700), 5);
+
+    static Place place(String channel, String user, String post, String root) {
+        return new Place(CHAT + ":" + channel, user + " " + post + " " + (root.isEmpty() ? post : root));
+    }
+
+    @Override
+    public String chat() {
+        return CHAT;
+    }
+
+    @Override
+    public String name() {
+        return "Mattermost";
+    }
+
+    @Override
+    public Limits limits() {
+        return new Limits(RATE, RATE, RATE, RATE, 48L << 20, 2_400);
+    }
+
+    @Override
+    public Optional<Asked> asked(Place place) {
+        var parts = place.thread().split(" ", -1);
+        if (!place.chat().equals(CHAT) || parts.length != 3) {
+            return Optional.empty();
+        }
+        var root = Optional.of(parts[2]);
+        return Optional.of(new Asked(parts[0], root, root.filter(id -> !id.equals(parts[1]))));
+    }
+}

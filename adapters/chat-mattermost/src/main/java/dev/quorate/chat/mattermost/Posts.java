@@ -1,0 +1,57 @@
+package dev.quorate.chat.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.delivery.PromptHandler;
+import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.People;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Which posts are said to the bot. An edit is never heard.
+record Posts(MessageHandler handler, MessageIndex index, MattermostClient client) {
+    private static final Logger LOG = LoggerFactory.getLogger(Posts.class);
+    /// A webhook posts with the id of the person who made it. Whoever knows its URL could approve in that name.
+    private static final List<String> PROGRAMS = List.of("from_webhook", "from_bot", "from_oauth_app", "from_plugin");
+
+    void posted(JsonNode self, JsonNode data) {
+        var post = Rest.parsed(data.path("post").asText());
+        var user = post.path("user_id").asText();
+        if (user.equals(self.path("id").asText())
+                || !post.path("type").asText().isEmpty()
+                || PROGRAMS.stream().anyMatch(post.path("props")::has)) {
+            return;
+        }
+        var channel = post.path("channel_id").asText();
+        var root = post.path("root_id").asText();
+        var mention = Pattern.compile(
+                        "(?i)(?<!\\S)@" + Pattern.quote(self.path("username").asText()) + "(?![\\w.-])")
+                .matcher(TypedText.plain(post.path("message").asText()));
+        var manner = data.path("channel_type").asText().equals("D")
+                ? Incoming.Manner.PRIVATE
+                : mention.find() ? Incoming.Manner.ADDRESSED : Incoming.Manner.OVERHEARD;
+        var id = post.path("id").asText();
+        try {
+            if (manner != Incoming.Manner.OVERHEARD || (!root.isEmpty() && index.isOurs(channel, root))) {
+                handler.hear(new Incoming(
+                        new People.Account(MattermostDialect.CHAT, user),
+                        MattermostDialect.place(channel, user, id, root),
+                        TypedText.unquoted(mention.replaceFirst("").strip()),
+                        manner,
+                        Optional.of("msg/" + id)));
+            }
+        } catch (RuntimeException e) {
+            LOG.error("a post of Mattermost could not be kept", e);
+            client.ephemeral(
+                    channel,
+                    user,
+                    Optional.of(root.isEmpty() ? id : root),
+                    new Message(PromptHandler.NOT_KEPT, List.of()));
+        }
+    }
+}

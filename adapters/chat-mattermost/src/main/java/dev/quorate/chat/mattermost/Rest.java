@@ -1,0 +1,146 @@
+package dev.quorate.chat.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.delivery.Body;
+import dev.quorate.core.delivery.Result;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLHandshakeException;
+
+/// Calls of the REST API, each made once. Redirects are not followed, so the token reaches no other server.
+final class Rest implements AutoCloseable {
+    static final ObjectMapper JSON = new ObjectMapper();
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int LONGEST_ANSWER = 16 << 20;
+
+    private final HttpClient http = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(PATIENCE.dividedBy(2))
+            .build();
+    private final Settings settings;
+
+    Rest(Settings settings) {
+        this.settings = settings;
+    }
+
+    Result<JsonNode> get(String path) {
+        return call(request(path), PATIENCE);
+    }
+
+    Result<JsonNode> send(String method, String path, JsonNode body) {
+        return call(
+                request(path)
+                        .header("Content-Type", "application/json")
+                        .method(method, HttpRequest.BodyPublishers.ofString(body.toString())),
+                PATIENCE);
+    }
+
+    Result<JsonNode> upload(String channel, String name, Body body) {
+        var bytes = HttpRequest.BodyPublishers.ofInputStream(() -> {
+            try {
+                return body.open();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        return call(
+                request("files?channel_id=" + channel + "&filename=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                        .header("Content-Type", "application/octet-stream")
+                        .POST(HttpRequest.BodyPublishers.fromPublisher(bytes, body.length())),
+                Duration.ofMinutes(2));
+    }
+
+    CompletableFuture<WebSocket> socket(String query, WebSocket.Listener listener) {
+        return http.newWebSocketBuilder()
+                .header("Authorization", "Bearer " + settings.token())
+                .connectTimeout(PATIENCE)
+                .buildAsync(URI.create(settings.socket() + query), listener);
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(settings.url() + "api/v4/" + path))
+                .header("Authorization", "Bearer " + settings.token());
+    }
+
+    /// The client's own time limit ends with the headers, and this one with the body.
+    private Result<JsonNode> call(HttpRequest.Builder request, Duration patience) {
+        var answer = http.sendAsync(
+                request.build(),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), LONGEST_ANSWER));
+        try {
+            return read(answer.get(patience.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (ExecutionException e) {
+            var cause = e.getCause();
+            return cause instanceof ConnectException
+                            || cause instanceof HttpConnectTimeoutException
+                            || cause instanceof SSLHandshakeException
+                    ? new Result.Unreached<>("no connection to " + settings.url() + " (" + cause + ")")
+                    : new Result.Unknown<>(String.valueOf(cause));
+        } catch (TimeoutException _) {
+            return new Result.Unknown<>("no answer in time");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Result.Unknown<>("we are going down");
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    private static Result<JsonNode> read(HttpResponse<String> answer) {
+        var status = answer.statusCode();
+        if (status == 429) {
+            return new Result.Later<>(Duration.ofSeconds(answer.headers()
+                    .firstValue("X-Ratelimit-Reset")
+                    .filter(seconds -> seconds.matches("[1-9]\\d{0,2}"))
+                    .map(Long::valueOf)
+                    .orElse(1L)));
+        }
+        var body = parsed(answer.body());
+        if (status < 300 && body.isObject()) {
+            return new Result.Done<>(body);
+        }
+        var error = body.path("id").asText("HTTP " + status);
+        return switch (status) {
+            case 401 ->
+                new Result.Refused<>(
+                        error, "Put a valid access token of the bot into the token file.", Result.Reach.ACCOUNT);
+            case 403 ->
+                new Result.Refused<>(error, "Add the bot to the team and to the channel.", Result.Reach.UNCLEAR);
+            case 400, 404, 413, 501 ->
+                new Result.Refused<>(
+                        error,
+                        "Check the URL, the channel's id and the server's limits.",
+                        error.contains("root_id") ? Result.Reach.THREAD : Result.Reach.MESSAGE);
+            default -> new Result.Unknown<>(error);
+        };
+    }
+
+    /// What is no JSON has no fields.
+    static JsonNode parsed(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (IOException _) {
+            return JSON.missingNode();
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

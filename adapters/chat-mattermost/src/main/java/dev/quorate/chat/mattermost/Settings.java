@@ -1,0 +1,21 @@
+package dev.quorate.chat.mattermost;
+
+import java.util.Optional;
+
+/// `url` is the server's, with a slash at its end. `socketUrl` is for a server that has its WebSocket elsewhere.
+public record Settings(String url, Optional<String> socketUrl, String token) {
+    public Settings {
+        if (!token.matches("[!-~]+")) {
+            throw new IllegalArgumentException("not a token");
+        }
+    }
+
+    String socket() {
+        return socketUrl.orElse(url.replaceFirst("^http", "ws")).replaceFirst("/$", "") + "/api/v4/websocket";
+    }
+
+    @Override
+    public String toString() {
+        return url;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.quorate.chat.slack.api;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.quorate.chat.slack.cards.BlockKit;
+import dev.quorate.chat.slack.cards.Message;
+import dev.quorate.core.port.Clock;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import okhttp3.MediaType;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+
+/// Where the latest click or command of a person in a channel is answered. An ordinary ephemeral message in a thread
+/// stays unseen by whoever has not opened that thread.
+final class ResponseUrls {
+    /// Slack takes five answers within half an hour.
+    private static final int USES = 5;
+
+    private static final Duration GOOD = Duration.ofMinutes(29);
+    private static final int MOST = 10_000;
+
+    private record Pass(String url, AtomicInteger used) {}
+
+    private final OkHttpClient http;
+    private final String origin;
+    private final Cache<String, Pass> passes;
+
+    ResponseUrls(OkHttpClient http, String apiUrl, Clock clock) {
+        this.http = http;
+        origin = URI.create(apiUrl).resolve("/").toString();
+        passes = Caffeine.newBuilder()
+                .maximumSize(MOST)
+                .expireAfterWrite(GOOD)
+                .ticker(() -> clock.elapsed().toNanos())
+                .build();
+    }
+
+    /// No delivery makes us call another host than the API's, or `hooks.` of it.
+    void keep(String channel, String user, String url) {
+        if (url.startsWith(origin) || url.startsWith(origin.replace("://", "://hooks."))) {
+            passes.put(channel + " " + user, new Pass(url, new AtomicInteger()));
+        }
+    }
+
+    /// False where it has to go the ordinary way.
+    boolean answer(String channel, String user, Message message) {
+        var pass = passes.getIfPresent(channel + " " + user);
+        if (pass == null || pass.used().incrementAndGet() > USES) {
+            return false;
+        }
+        var body = new JsonObject();
+        body.addProperty("response_type", "ephemeral");
+        body.addProperty("replace_original", false);
+        body.addProperty("text", message.text());
+        body.add("blocks", JsonParser.parseString(BlockKit.json(message.blocks())));
+        try (var answer = http.newCall(new Request.Builder()
+                        .url(pass.url())
+                        .post(RequestBody.create(body.toString(), MediaType.get("application/json")))
+                        .build())
+                .execute()) {
+            return answer.isSuccessful();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

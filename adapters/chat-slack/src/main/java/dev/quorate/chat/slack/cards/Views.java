@@ -1,0 +1,113 @@
+package dev.quorate.chat.slack.cards;
+
+import com.slack.api.model.block.InputBlock;
+import com.slack.api.model.block.LayoutBlock;
+import com.slack.api.model.block.composition.OptionObject;
+import com.slack.api.model.block.element.PlainTextInputElement;
+import com.slack.api.model.block.element.StaticSelectElement;
+import com.slack.api.model.view.View;
+import com.slack.api.model.view.ViewSubmit;
+import com.slack.api.model.view.ViewTitle;
+import dev.quorate.core.command.Candidate;
+import dev.quorate.core.command.Offer;
+import dev.quorate.core.layout.Headline;
+import dev.quorate.core.layout.Line;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Escaped;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/// The form that asks for a plan, and the Home tab.
+public final class Views {
+    /// The `callback_id` of the message shortcut and of its form.
+    public static final String ASK = "ask";
+
+    private static final int MOST_OPTIONS = 100;
+    private static final int LONGEST_OPTION = 75;
+    private static final int LONGEST_REASON = 500;
+    private static final int MOST_LINES = 300;
+
+    private Views() {}
+
+    /// Each input is named as the field of an Offer. `reason` is what the form opens with.
+    public static View ask(
+            String channel, List<Offer> offers, List<Candidate> clusters, List<Candidate> members, String reason) {
+        var text = PlainTextInputElement.builder().actionId("reason").maxLength(LONGEST_REASON);
+        if (!reason.isBlank()) {
+            text.initialValue(Escaped.cut(Escaped.forChat(reason), LONGEST_REASON));
+        }
+        return View.builder()
+                .type("modal")
+                .callbackId(ASK)
+                .privateMetadata(channel)
+                .title(ViewTitle.builder()
+                        .type("plain_text")
+                        .text("Ask for a plan")
+                        .build())
+                .submit(ViewSubmit.builder()
+                        .type("plain_text")
+                        .text("Post the plan")
+                        .build())
+                .blocks(List.of(
+                        menu(
+                                "command",
+                                "What to do",
+                                offers.stream()
+                                        .map(offer -> Candidate.of(offer.head()))
+                                        .toList()),
+                        menu("cluster", "Cluster", clusters),
+                        menu("member", "Member", members),
+                        InputBlock.builder()
+                                .blockId("reason")
+                                .label(Paper.words("Reason"))
+                                .element(text.build())
+                                .build(),
+                        Paper.small("Nothing runs before a second person approves.")))
+                .build();
+    }
+
+    private static LayoutBlock menu(String id, String label, List<Candidate> candidates) {
+        var options = candidates.stream()
+                .filter(one -> one.value().length() <= 2 * LONGEST_OPTION)
+                .limit(MOST_OPTIONS)
+                .map(one -> OptionObject.builder()
+                        .value(one.value())
+                        .text(Paper.words(Escaped.cut(Escaped.label(one.label()), LONGEST_OPTION)))
+                        .build())
+                .toList();
+        var menu = StaticSelectElement.builder().actionId(id).options(options);
+        if (options.size() == 1) {
+            menu.initialOption(options.getFirst());
+        }
+        return InputBlock.builder()
+                .blockId(id)
+                .label(Paper.words(label))
+                .element(menu.build())
+                .build();
+    }
+
+    /// Clusters with something open come first.
+    public static View home(Map<String, List<Card>> clusters, Instant now) {
+        var lines = new ArrayList<>(List.of(
+                clusters.isEmpty()
+                        ? Line.of("My configuration does not know your account, or no cluster has a room in Slack.")
+                        : Line.of("As of ").andTime(now).andMarked(". Write me `health` for a fresh look.")));
+        clusters.entrySet().stream()
+                .sorted(Comparator.comparing(cluster -> cluster.getValue().isEmpty()))
+                .forEach(cluster -> {
+                    lines.add(
+                            Line.bold(cluster.getKey()).and(cluster.getValue().isEmpty() ? ": nothing is open" : ":"));
+                    cluster.getValue()
+                            .forEach(card -> lines.add(Line.of("    " + Headline.of(card) + ", plan "
+                                            + card.request().plan().digest().brief() + ", asked by "
+                                            + card.request().asker() + " at ")
+                                    .andTime(card.request().posted())));
+                });
+        var blocks = new ArrayList<LayoutBlock>(List.of(Paper.header("Clusters, plans and runs")));
+        blocks.addAll(Paper.lines(lines.stream().limit(MOST_LINES).toList()));
+        return View.builder().type("home").blocks(blocks).build();
+    }
+}

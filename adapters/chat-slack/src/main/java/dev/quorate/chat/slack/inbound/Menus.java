@@ -1,0 +1,27 @@
+package dev.quorate.chat.slack.inbound;
+
+import dev.quorate.core.command.Candidate;
+import dev.quorate.core.command.Offer;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.port.People;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/// What forms and the Home tab offer. `candidates` takes the room.
+public record Menus(
+        List<Offer> offers,
+        BiFunction<Phrase.Kind, String, List<Candidate>> candidates,
+        Function<People.Account, Map<String, List<Card>>> overview) {
+    /// Of a bot that stands by.
+    public static final Menus NONE = new Menus(List.of(), (_, _) -> List.of(), _ -> Map.of());
+
+    public static Menus of(Engine engine) {
+        return new Menus(
+                engine.offers(), (kind, room) -> engine.candidates(kind, room, Optional.empty(), ""), engine::overview);
+    }
+}

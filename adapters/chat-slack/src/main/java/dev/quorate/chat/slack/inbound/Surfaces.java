@@ -1,0 +1,134 @@
+package dev.quorate.chat.slack.inbound;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import dev.quorate.chat.slack.api.Spot;
+import dev.quorate.chat.slack.api.WebApi;
+import dev.quorate.chat.slack.cards.Views;
+import dev.quorate.core.command.Offer;
+import dev.quorate.core.delivery.Result;
+import dev.quorate.core.delivery.TypedText;
+import dev.quorate.core.layout.ButtonId;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What belongs to no card: the message shortcut and its form, buttons that say a command, and the Home tab. Each says
+/// what the person could have typed as `/quorate`.
+public record Surfaces(WebApi api, Menus menus, MessageHandler handler, Aside aside, Clock clock)
+        implements BiConsumer<Self, JsonObject> {
+    private static final Logger LOG = LoggerFactory.getLogger(Surfaces.class);
+    private static final Set<String> IN_FORM = Set.of("cluster", "member", "reason");
+
+    @Override
+    public void accept(Self self, JsonObject payload) {
+        var user = either(payload, "user");
+        var channel = either(payload, "channel");
+        var theirs = at(payload, "user.team_id");
+        if (!self.mayBeOurs(either(payload, "team")) || !(theirs.isEmpty() || self.mayBeOurs(theirs))) {
+            return;
+        }
+        api.answerAt(channel, user, at(payload, "response_url"));
+        var spot = Spots.command(channel, at(payload, "trigger_id"), user);
+        switch (at(payload, "type")) {
+            case "message_action" ->
+                spot.ifPresent(here -> Thread.startVirtualThread(
+                        () -> open(here, Speech.typed(at(payload, "message.text"), self.user()))));
+            case "view_submission" -> submitted(payload, user);
+            case "block_actions" ->
+                ButtonId.said(at(payload, "actions.action_id"))
+                        .ifPresent(command -> spot.ifPresent(here -> hear(here, command)));
+            case "event_callback" -> {
+                if (at(payload, "event.type").equals("app_home_opened")
+                        && at(payload, "event.tab").equals("home")
+                        && !menus.offers().isEmpty()) {
+                    Thread.startVirtualThread(() -> home(at(payload, "event.user")));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void open(Spot spot, String message) {
+        var room = spot.place().room();
+        var members = menus.candidates().apply(Phrase.Kind.MEMBER, room);
+        var known = !menus.overview().apply(Messages.account(spot.user())).isEmpty();
+        if (!known
+                || members.isEmpty()
+                || !(api.open(
+                                spot.at(),
+                                Views.ask(
+                                        spot.channel(),
+                                        asks(),
+                                        menus.candidates().apply(Phrase.Kind.CLUSTER, room),
+                                        members,
+                                        message))
+                        instanceof Result.Done)) {
+            aside.whisper(spot, "I cannot open the form here. Type `/quorate help` in a room of the cluster.");
+        }
+    }
+
+    /// Those that take a member, and need nothing that the form lacks.
+    private List<Offer> asks() {
+        return menus.offers().stream()
+                .filter(offer -> offer.asks()
+                        && offer.fields().stream()
+                                .anyMatch(field -> field.name().equals("member"))
+                        && offer.fields().stream()
+                                .allMatch(field -> !field.required() || IN_FORM.contains(field.name())))
+                .toList();
+    }
+
+    private void submitted(JsonObject payload, String user) {
+        if (at(payload, "view.callback_id").equals(Views.ASK)) {
+            Spots.command(at(payload, "view.private_metadata"), at(payload, "view.id"), user)
+                    .ifPresent(spot -> hear(
+                            spot,
+                            filled(payload, "command") + " " + filled(payload, "member") + " on "
+                                    + filled(payload, "cluster") + " because " + filled(payload, "reason")));
+        }
+    }
+
+    private static String filled(JsonObject payload, String input) {
+        var path = "view.state.values." + input + "." + input;
+        return TypedText.plain(at(payload, path + ".value") + at(payload, path + ".selected_option.value"));
+    }
+
+    private void hear(Spot spot, String words) {
+        handler.hear(new Incoming(
+                Messages.account(spot.user()),
+                spot.place(),
+                words,
+                spot.isDirect() ? Incoming.Manner.PRIVATE : Incoming.Manner.ADDRESSED,
+                Optional.of("cmd/" + spot.at())));
+    }
+
+    private void home(String user) {
+        var result = api.publish(user, Views.home(menus.overview().apply(Messages.account(user)), clock.now()));
+        if (!(result instanceof Result.Done)) {
+            LOG.warn("Slack did not take the Home tab: {}", result);
+        }
+    }
+
+    /// Commands have `user_id` where interactions have `user.id`.
+    private static String either(JsonObject payload, String name) {
+        return payload.has(name + "_id") ? at(payload, name + "_id") : at(payload, name + ".id");
+    }
+
+    /// Of a list its first; an empty text where there is none.
+    private static String at(JsonObject json, String path) {
+        var names = path.split("\\.", 2);
+        if (names.length == 1) {
+            return Field.text(json, path);
+        }
+        var below = json.get(names[0]) instanceof JsonArray list && !list.isEmpty() ? list.get(0) : json.get(names[0]);
+        return below instanceof JsonObject object ? at(object, names[1]) : "";
+    }
+}

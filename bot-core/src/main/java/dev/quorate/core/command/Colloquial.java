@@ -1,0 +1,85 @@
+package dev.quorate.core.command;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// What people mean who do not know the commands. It never reads a vote or an order into words that are none: those
+/// become a `Wish`, which is answered with the command to say.
+public final class Colloquial {
+    private static final int LONGEST = 200;
+    private static final String ADDRESSING = "(?i)^(?:[@/]?quorate[:,]? +|/|please +)";
+
+    /// A whole phrase in lower case, and the command for it.
+    private static final List<Map.Entry<String, String>> COMMANDS = List.of(
+            Map.entry("(health|members|status|help|clusters|whoami)( on \\S+)?", "$0"),
+            Map.entry(
+                    "(is|are) .*\\b(ok|okay|up|down|fine|healthy|alive|broken|dead)|why .*|how('?s| is| are) .*",
+                    "health"),
+            Map.entry(
+                    "what('?s| is) (wrong|broken|up|going on).*|diagnose.*|etcdctl .*(health|status|alarm list).*",
+                    "health"),
+            Map.entry("(etcdctl .*)?member list.*|(list|show) members|who('?s| is) (the )?leader", "members"),
+            Map.entry(
+                    "what('?s)? (now|next|happened)|now what|where are we|what (do|should) (i|we) do( now)?", "brief"),
+            Map.entry(
+                    "(?:re)?start (?:etcd |member )?(?:on )?(?!etcd\\b|member\\b|cluster\\b)(\\S+)( on \\S+)?",
+                    "restart member $1$2"),
+            Map.entry(
+                    "(?:(?:take|make|save) (?:a )?|etcdctl )?(?:snapshot|backup)(?: save)?( on \\S+)?",
+                    "save snapshot$1"),
+            Map.entry("(?:etcdctl )?defrag(?:ment)?(?: etcd)?( on \\S+)?", "defragment cluster$1"));
+
+    public enum Wish {
+        FIX("(?:fix|repair|heal)(?: member)?(?: (\\S+))?"),
+        RESTART("restart(?: etcd)?()"),
+        YES("(?:yes|y|ok|okay|go|go ahead|do it|lgtm|approved?|\\+1)()"),
+        TAKE_BACK("(?:cancel|undo|roll ?back|revert|withdraw|no)()"),
+        AGAIN("ask again ([0-9a-f]{8,64})");
+
+        private final Pattern phrase;
+
+        Wish(String phrase) {
+            this.phrase = Pattern.compile(phrase);
+        }
+
+        /// What it is about, which may be nothing. Empty for other words.
+        public Optional<String> in(String text) {
+            var found = phrase.matcher(plain(text));
+            return found.matches() ? Optional.of(Objects.requireNonNullElse(found.group(1), "")) : Optional.empty();
+        }
+    }
+
+    private Colloquial() {}
+
+    /// The same in the words of the grammar, or as it is.
+    public static String command(String text) {
+        var plain = plain(text);
+        return COMMANDS.stream()
+                .filter(one -> plain.matches(one.getKey()))
+                .findFirst()
+                .map(one -> plain.replaceFirst("^(?:" + one.getKey() + ")$", one.getValue()))
+                .orElseGet(() -> text.strip().replaceFirst(ADDRESSING, ""));
+    }
+
+    private static String plain(String text) {
+        return text.length() > LONGEST
+                ? ""
+                : text.strip()
+                        .replaceFirst(ADDRESSING, "")
+                        .toLowerCase(Locale.ROOT)
+                        .replace('\u2019', '\'')
+                        .replaceAll("\\s+", " ")
+                        .replaceFirst("[?!. ]+$", "");
+    }
+    /// Whether a button may say this for whoever presses it. Votes and orders are pressed on the plan's card only.
+    public static boolean mayBeButton(String command) {
+        return command.length() <= 75
+                && command.matches(
+                        "(health|members|status|brief|recheck|ask again|save snapshot|(replace|restart|promote) member)"
+                                + "( (?![A-Z]+\\b)[\\w.:-]+)*");
+    }
+}

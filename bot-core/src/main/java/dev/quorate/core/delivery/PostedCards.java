@@ -1,0 +1,44 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.layout.WholePlan;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The plans that a chat has shown, for whoever presses one of their buttons.
+public record PostedCards(Store store, Dialect dialect, Function<Progress, Url> via, Runnable collect, Clock clock) {
+    public Optional<Card> card(String digest) {
+        return MessageIndex.in(store.outbox(), dialect.chat())
+                .run(digest)
+                .map(store.journal()::entries)
+                .filter(entries -> !entries.isEmpty())
+                .map(Progress::of)
+                .map(run -> Card.of(run, via.apply(run)));
+    }
+
+    /// With every command, to the one who asked for it.
+    public void show(String digest, Place place) {
+        card(digest)
+                .ifPresent(card ->
+                        whisper(place, WholePlan.parts(card, dialect.limits().longestText())));
+    }
+
+    public void whisper(Place place, List<String> texts) {
+        store.outbox()
+                .put(
+                        clock.now(),
+                        texts.stream()
+                                .map(text ->
+                                        new Outbox.Outgoing(place, new Notice.Answered(text, Notice.Audience.ASKER)))
+                                .toList());
+        collect.run();
+    }
+}

@@ -1,0 +1,44 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.MessageHandler;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// For clicks, commands and forms, which a chat delivers once and wants acknowledged within three seconds. It does not
+/// wait for a slow store, and tells the person past the outbox if the store fails.
+public record PromptHandler<M>(MessageHandler handler, ChatClient<M> client, Rendering<M> rendering, Dialect dialect)
+        implements MessageHandler {
+    public static final String NOT_KEPT = "I could not keep this: my store failed. Ask `status`, then say it again.";
+    private static final Logger LOG = LoggerFactory.getLogger(PromptHandler.class);
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    @Override
+    public void hear(Incoming incoming) {
+        if (incoming.delivery()
+                .filter(id -> id.matches("(click|cmd|view|form)/.*"))
+                .isEmpty()) {
+            handler.hear(incoming);
+            return;
+        }
+        try {
+            Thread.ofVirtual().name("keeping").start(() -> keep(incoming)).join(PATIENCE);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void keep(Incoming incoming) {
+        try {
+            handler.hear(incoming);
+        } catch (RuntimeException e) {
+            LOG.error("what {} said could not be kept", incoming.account(), e);
+            client.ephemeral(
+                    Threads.channel(incoming.place()),
+                    incoming.account().id(),
+                    dialect.asked(incoming.place()).flatMap(Dialect.Asked::cardIn),
+                    rendering.words(NOT_KEPT));
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.command.Colloquial;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Answers those who do not know the commands with the ones that fit now. It begins nothing.
+record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, Asks asks) {
+    private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
+    private static final int FEW = 3;
+
+    /// What is only overheard counts in the grammar's own words alone.
+    static ParsedCommand understood(Grammar grammar, Incoming incoming) {
+        var text = Escaped.line(incoming.text().replaceAll("[\\r\\n\\u00a0]+", " "));
+        var heard = grammar.parse(text);
+        return heard instanceof ParsedCommand.NotUnderstood && incoming.manner() != Incoming.Manner.OVERHEARD
+                ? grammar.parse(Colloquial.command(text))
+                : heard;
+    }
+
+    /// `ask again PLAN` is a new ask, by whoever says it, for what that plan was made for.
+    Optional<ParsedCommand> askedAgain(Incoming incoming) {
+        return Colloquial.Wish.AGAIN
+                .in(incoming.text())
+                .flatMap(digest -> ledger.recorded(digest, rooms.clusters(incoming)))
+                .map(run -> run.request().plan().ask())
+                .map(ask -> new ParsedCommand.Wanted(
+                        ask.runbook(), Optional.of(ask.cluster()), ask.slots(), ask.reason(), false));
+    }
+
+    void help(Incoming incoming) {
+        var few = fitting(incoming);
+        notifier.offer(
+                incoming.place(),
+                new Notice.Answered("Now: " + String.join(", ", few) + "\n" + grammar.help(""), Notice.Audience.ASKER),
+                few);
+    }
+
+    void answer(Incoming incoming, ParsedCommand.NotUnderstood heard) throws InterruptedException {
+        var refusal = heard.refusal();
+        for (var wish : Colloquial.Wish.values()) {
+            var about = wish.in(incoming.text());
+            if (about.isPresent()) {
+                refusal = notifier.doubt(incoming.place()).isPresent() ? refusal : wished(incoming, wish, about.get());
+            }
+        }
+        var named = QUOTED.matcher(refusal.instead())
+                .results()
+                .map(found -> found.group(1))
+                .filter(command -> !command.equals("help")
+                        && Colloquial.mayBeButton(command)
+                        && !(grammar.parse(command) instanceof ParsedCommand.NotUnderstood))
+                .distinct()
+                .limit(FEW)
+                .toList();
+        notifier.offer(
+                incoming.place(),
+                new Notice.Refused(refusal, Notice.Audience.ASKER),
+                named.isEmpty() && !heard.command() ? fitting(incoming) : named);
+    }
+
+    private Refusal wished(Incoming incoming, Colloquial.Wish wish, String about) throws InterruptedException {
+        return switch (wish) {
+            case FIX -> fix(incoming, about);
+            case RESTART ->
+                no("I restart one member at a time.", "Say `restart member X`; `health` shows who is down.");
+            case YES ->
+                each(
+                        open(incoming).filter(run -> run.state() == RunState.WAITING),
+                        "An approval names the plan that you have read.",
+                        run -> Ruling.approval(run.request(), run.votes()));
+            case TAKE_BACK ->
+                each(
+                        open(incoming),
+                        "Say what is to end. What is done already is not undone by a word.",
+                        run -> (run.state() == RunState.WAITING
+                                        ? "withdraw "
+                                        : run.choices().isEmpty() ? "stop " : "abort ")
+                                + run.digest().brief());
+            case AGAIN -> no("No plan of this room begins so.", "Ask `status`.");
+        };
+    }
+
+    /// A replacement is refused wherever there is a milder cure, and that refusal names it.
+    private Refusal fix(Incoming incoming, String member) throws InterruptedException {
+        var command = "replace member " + member;
+        if (member.matches("it|etcd|cluster")
+                || !(grammar.parse("preview " + command) instanceof ParsedCommand.Wanted wanted)
+                || !(rooms.find(incoming, Optional.empty()) instanceof Rooms.One(var queue))) {
+            return no("That depends on what is wrong.", "Ask `health`: it names the cure.");
+        }
+        return asks.plan(wanted, "nobody", queue) instanceof Refusal milder
+                ? milder
+                : no("I see no milder cure for " + member + " than a new member.", "Say `" + command + "`.");
+    }
+
+    private static Refusal each(Stream<Progress> runs, String why, Function<Progress, String> command) {
+        var lines = runs.map(run -> "Say `" + command.apply(run) + "` for "
+                        + run.request().plan().title() + ", asked by "
+                        + run.request().asker() + ".")
+                .collect(Collectors.joining("\n"));
+        return lines.isEmpty() ? no("No plan waits for that here.", "Ask `health` or `status`.") : no(why, lines);
+    }
+
+    private List<String> fitting(Incoming incoming) {
+        var clusters = rooms.clusters(incoming);
+        var ofRuns = open(incoming)
+                .limit(1)
+                .flatMap(run -> Stream.of(
+                        "brief",
+                        (run.state() == RunState.WAITING ? "recheck " : "status ")
+                                + run.digest().brief()));
+        var questions = clusters.size() > 1
+                ? clusters.stream().map(name -> "health on " + name)
+                : Stream.of("health", "members");
+        return Stream.of(ofRuns, questions, Stream.of("status"))
+                .flatMap(commands -> commands)
+                .limit(FEW)
+                .toList();
+    }
+
+    private Stream<Progress> open(Incoming incoming) {
+        return rooms.clusters(incoming).stream().flatMap(cluster -> ledger.open(cluster).stream());
+    }
+
+    private static Refusal no(String why, String instead) {
+        return new Refusal("I did nothing.", why, instead);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the thread of a chat with editable cards gets of an event: a line for each change of state. The card shows the
+/// steps in between, and a terminal and the record have them all.
+public final class ThreadLines {
+    private ThreadLines() {}
+
+    /// `told` is what a terminal gets.
+    public static List<Notice> of(RunEvent event, Progress before, Progress now, String chat, List<Notice> told) {
+        var lines = told.stream()
+                .filter(notice -> !(notice instanceof Notice.CardShown))
+                .toList();
+        var kept = switch (event) {
+            case RunEvent.Proposed _,
+                    RunEvent.Intended _,
+                    RunEvent.Acted _,
+                    RunEvent.Advanced _,
+                    RunEvent.NotDone _,
+                    RunEvent.Failed _ -> List.<Notice>of();
+            // The voter has been answered there. People in other chats see who tried.
+            case RunEvent.VoteRefused(_, var account, _) ->
+                account.startsWith(chat + ":") ? List.<Notice>of() : lines;
+            case RunEvent.Voted(var vote) ->
+                vote instanceof Vote.Yes
+                                && now.votes().size() < now.request().rule().approvals()
+                        ? lines
+                        : List.<Notice>of();
+            case RunEvent.Deferred _ -> now.deferrals() == 1 ? lines : List.<Notice>of();
+            case RunEvent.Permitted _ -> changed(now, "running: approved by " + new PostMortem(now).approvers() + ".");
+            case RunEvent.Verified(var mark, _, _, _, _, _) -> verified(mark, before, now);
+            case RunEvent.Closed _ -> changed(now, summary(now));
+            case RunEvent.VoteLapsed _,
+                    RunEvent.Unknown _,
+                    RunEvent.NeedsPerson _,
+                    RunEvent.Heard _,
+                    RunEvent.Spilled _,
+                    RunEvent.StopAsked _,
+                    RunEvent.Stopped _,
+                    RunEvent.Resumed _,
+                    RunEvent.RetryAsked _,
+                    RunEvent.AbortAsked _,
+                    RunEvent.Parked _,
+                    RunEvent.Recovered _ -> lines;
+        };
+        return Stream.concat(kept.stream(), told.stream().filter(Notice.CardShown.class::isInstance))
+                .toList();
+    }
+
+    private static List<Notice> verified(Mark mark, Progress before, Progress now) {
+        var step = now.request().plan().step(mark.step());
+        var forGood = step.pointOfNoReturn() && !mark.isBack();
+        return forGood || !words(before.quorum()).equals(words(now.quorum()))
+                ? List.of(new Notice.StepChanged(
+                        now.run(),
+                        now.digest().brief(),
+                        mark,
+                        Notice.StepState.VERIFIED,
+                        mark + " of " + now.steps() + ": " + step.title() + (forGood ? ", no way back" : "") + ". Now "
+                                + words(now.quorum()) + "."))
+                : List.of();
+    }
+
+    /// One more failure that loses the cluster is said in so many words.
+    public static String words(Quorum quorum) {
+        if (!quorum.holds()) {
+            return "no quorum";
+        }
+        return quorum.healthy() + " of " + quorum.voters() + " voters healthy, "
+                + (quorum.failureTolerance() == 0
+                        ? "one more failure loses the cluster"
+                        : "can lose " + quorum.failureTolerance());
+    }
+
+    private static String summary(Progress now) {
+        if (now.state() == RunState.EXPIRED) {
+            return "expired: it was not approved in time, and nothing was changed.";
+        }
+        if (now.state() != RunState.DONE && now.state() != RunState.FAILED) {
+            return now.state().word() + ": " + now.last();
+        }
+        var end = new PostMortem(now);
+        var facts = end.facts();
+        return now.state().word() + ": " + now.request().plan().title() + ", approved by " + end.approvers() + ", in "
+                + end.took() + ". Left to do: " + end.left()
+                + Stream.of("Asked by", "Before", "Result")
+                        .map(name -> "\n" + name + ": " + facts.get(name))
+                        .collect(Collectors.joining());
+    }
+
+    private static List<Notice> changed(Progress now, String text) {
+        return List.of(new Notice.RunChanged(now.run(), now.digest().brief(), now.state(), text));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorate.deploy.chats;
+
+import dev.quorate.chat.mattermost.Directory;
+import dev.quorate.chat.mattermost.MattermostChat;
+import dev.quorate.chat.mattermost.Settings;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.deploy.yaml.Spot;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Mattermost in the operator's file.
+record MattermostService(String url, Optional<String> socketUrl, SecretFile token) implements ChatService {
+    private static final Pattern ID = Pattern.compile("[a-z0-9]{26}");
+    static final ChatKind KIND = new ChatKind(
+            "mattermost",
+            new ChatKind.Ids(ID, "a user id such as 9tq4xk1mfjg6ursb3hzw8ycdoe"),
+            new ChatKind.Ids(ID, "mattermost:4xp9fdt77pncbef59f4k1qe83o"),
+            MattermostService::read);
+
+    private static ChatService read(Spot spot) {
+        var section = spot.section(List.of("url", "token-file", "socket-url"));
+        section.need("url", "https://chat.example.com");
+        return new MattermostService(
+                section.base("url").orElseThrow(),
+                section.find("socket-url").map(url -> url.url("wss", "ws")),
+                section.secret("token-file", "mattermost-token"));
+    }
+
+    @Override
+    public String name() {
+        return KIND.name();
+    }
+
+    @Override
+    public String words() {
+        return "Mattermost";
+    }
+
+    @Override
+    public List<SecretFile> secrets() {
+        return List.of(token);
+    }
+
+    @Override
+    public Connection connect(Ties ties, Engine engine) throws IOException {
+        var chat = new MattermostChat(settings(), ties.store(), ties.approversIn(name()), ties.via(), ties.clock());
+        return new Connection(words(), chat, chat::start, chat::close);
+    }
+
+    @Override
+    public List<Trial> examine(List<String> rooms, Clock clock) throws IOException {
+        try (var directory = new Directory(settings())) {
+            return rooms.stream()
+                    .map(room -> directory
+                            .examine(room)
+                            .map(no -> new Trial(Grade.BAD, room + ": " + no.why(), no.instead()))
+                            .orElse(new Trial(Grade.GOOD, "the bot is in channel " + room, "")))
+                    .toList();
+        }
+    }
+
+    private Settings settings() throws IOException {
+        return token.as(secret -> new Settings(url, socketUrl, secret));
+    }
+}

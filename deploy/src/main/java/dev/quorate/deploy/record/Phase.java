@@ -1,0 +1,47 @@
+package dev.quorate.deploy.record;
+
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// A stretch of a run: the wait for votes, a step, or a wait for a person.
+record Phase(Instant began, Duration took, String what) {
+    static List<Phase> of(List<Entry> entries, Plan plan) {
+        var phases = new ArrayList<Phase>();
+        var began = entries.getFirst().at();
+        for (var entry : entries) {
+            var ended = switch (entry.event()) {
+                case RunEvent.Permitted _ -> "Waiting for approval";
+                case RunEvent.Verified(var mark, _, _, _, _, _) ->
+                    (mark.isBack() ? "Taking back " : "") + mark.step() + ". "
+                            + plan.step(mark.step()).title();
+                case RunEvent.NeedsPerson(var why, _) -> "Stuck: " + why;
+                case RunEvent.Resumed(var person, _) -> "Stopped, until " + person + " resumed it";
+                case RunEvent.RetryAsked(var person, _) -> "Waiting, until " + person + " retried";
+                case RunEvent.AbortAsked(var person, _) -> "Waiting, until " + person + " aborted";
+                case RunEvent.Recovered _ -> "The bot was away";
+                case RunEvent.Closed(var state, _) -> "Until the end: " + state.word();
+                default -> "";
+            };
+            if (!ended.isEmpty()) {
+                phases.add(new Phase(began, Duration.between(began, entry.at()), Escaped.line(ended)));
+                began = entry.at();
+            }
+        }
+        return phases;
+    }
+
+    String clock() {
+        return began.toString().substring(11, 19);
+    }
+
+    String seconds() {
+        return String.format(Locale.ROOT, "%.1f s", took.toMillis() / 1000.0);
+    }
+}

@@ -1,0 +1,242 @@
+package dev.quorate.deploy.mattermost;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.quorate.chat.mattermost.Settings;
+import dev.quorate.contract.PromptServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.java_websocket.WebSocket;
+import org.java_websocket.handshake.ClientHandshake;
+
+/// The part of Mattermost's API v4 that the bot uses, with its refusals. It shares no code with the product.
+final class FakeMattermost extends PromptServer implements AutoCloseable {
+    static final String TOKEN = "k7w3u5oxa3f1xnbmzg4hs8qe9c";
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String BOT = id("quorate");
+
+    final Map<String, ObjectNode> users = new ConcurrentHashMap<>();
+    final ObjectNode channel = JSON.createObjectNode();
+    final List<String> files = new CopyOnWriteArrayList<>();
+    /// So many posts are kept, and answered by a proxy's 502.
+    final AtomicInteger answersToLose = new AtomicInteger();
+    final AtomicInteger postsToLimit = new AtomicInteger();
+
+    private final List<ObjectNode> posts = new CopyOnWriteArrayList<>();
+    private final List<String> events = new ArrayList<>();
+    private final Set<WebSocket> sockets = new HashSet<>();
+    private final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+
+    private record Answer(int status, JsonNode body) {}
+
+    FakeMattermost() throws IOException, InterruptedException {
+        for (var name : List.of("quorate", "alice", "bob", "carol")) {
+            users.put(
+                    id(name),
+                    JSON.createObjectNode()
+                            .put("id", id(name))
+                            .put("username", name)
+                            .put("delete_at", 0)
+                            .put("roles", "system_user"));
+        }
+        http.createContext("/api/v4/", this::handle);
+        http.start();
+        listen();
+    }
+
+    static String id(String name) {
+        return name + "x".repeat(26 - name.length());
+    }
+
+    Settings settings(String token) {
+        return new Settings(
+                "http://127.0.0.1:" + http.getAddress().getPort() + "/",
+                Optional.of("ws://127.0.0.1:" + getPort()),
+                token);
+    }
+
+    synchronized void says(String person, String room, String root, String text, String... props) {
+        var post = JSON.createObjectNode()
+                .put("channel_id", id(room))
+                .put("root_id", root)
+                .put("message", text);
+        for (var prop : props) {
+            post.withObjectProperty("props").put(prop, "true");
+        }
+        keep(post, id(person));
+    }
+
+    synchronized List<String> told() {
+        return posts.stream()
+                .filter(post -> post.path("user_id").asText().equals(BOT))
+                .map(post -> post.path("message").asText())
+                .toList();
+    }
+
+    synchronized void delete(String id) {
+        posts.removeIf(post -> post.path("id").asText().equals(id)
+                || post.path("root_id").asText().equals(id));
+    }
+
+    synchronized boolean isConnected() {
+        return !sockets.isEmpty();
+    }
+
+    void cutSockets() {
+        synchronized (this) {
+            sockets.clear();
+        }
+        getConnections().forEach(socket -> socket.closeConnection(1006, ""));
+    }
+
+    private ObjectNode keep(ObjectNode post, String user) {
+        posts.add(post.put("id", id("p" + events.size()))
+                .put("user_id", user)
+                .put("type", "")
+                .put("create_at", System.currentTimeMillis()));
+        send("posted", JSON.createObjectNode().put("channel_type", "O").put("post", post.toString()));
+        return post;
+    }
+
+    private void send(String event, JsonNode data) {
+        events.add(JSON.createObjectNode()
+                .put("event", event)
+                .put("seq", events.size())
+                .set("data", data)
+                .toString());
+        sockets.stream().filter(WebSocket::isOpen).forEach(socket -> socket.send(events.getLast()));
+    }
+
+    private synchronized void handle(HttpExchange call) throws IOException {
+        try (call) {
+            var body = new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            var answer = ("Bearer " + TOKEN).equals(call.getRequestHeaders().getFirst("Authorization"))
+                    ? answer(call, body)
+                    : no(401, "api.context.session_expired.app_error");
+            call.getResponseHeaders().add("X-Ratelimit-Reset", "1");
+            call.sendResponseHeaders(answer.status(), 0);
+            call.getResponseBody().write(JSON.writeValueAsBytes(answer.body()));
+        }
+    }
+
+    private Answer answer(HttpExchange call, String body) throws IOException {
+        var path = call.getRequestURI().getPath().substring("/api/v4/".length()).replaceFirst("/me$", "/" + BOT);
+        var id = path.replaceFirst(".*(\\w{26}).*", "$1");
+        var query = String.valueOf(call.getRequestURI().getQuery());
+        return switch (call.getRequestMethod() + " " + path.replaceAll("\\w{26}", "ID")) {
+            case "GET users/ID", "GET channels/ID/members/ID" -> found(Optional.ofNullable(users.get(id)));
+            case "GET channels/ID" -> new Answer(200, channel);
+            case "GET channels/ID/posts" -> page(id, query);
+            case "GET posts/ID" -> found(post(id));
+            case "POST posts" -> create((ObjectNode) JSON.readTree(body));
+            case "PUT posts/ID/patch" ->
+                post(id).isEmpty()
+                        ? no(403, "api.context.permissions.app_error")
+                        : new Answer(200, post(id).orElseThrow().setAll((ObjectNode) JSON.readTree(body)));
+            case "POST files" -> {
+                if (!query.matches("channel_id=\\w{26}&filename=.+")
+                        || !call.getRequestHeaders().containsKey("Content-Length")) {
+                    yield no(400, "api.context.invalid_url_param.app_error");
+                }
+                files.add(body);
+                yield new Answer(
+                        201, JSON.valueToTree(Map.of("file_infos", List.of(Map.of("id", id("f" + files.size()))))));
+            }
+            default -> no(404, "api.context.404.app_error");
+        };
+    }
+
+    private Answer create(ObjectNode post) {
+        if (postsToLimit.getAndDecrement() > 0) {
+            return new Answer(429, JSON.valueToTree("limit exceeded"));
+        }
+        if (post.path("message").asText().length() > 16_383) {
+            return no(400, "model.post.is_valid.message_length.app_error");
+        }
+        var root = post.path("root_id").asText();
+        if (!root.isEmpty()
+                && post(root)
+                        .filter(first -> first.path("root_id").asText().isEmpty())
+                        .isEmpty()) {
+            return no(400, "api.post.create_post.root_id.app_error");
+        }
+        var kept = keep(post, BOT);
+        return answersToLose.getAndDecrement() > 0 ? no(502, "") : new Answer(201, kept);
+    }
+
+    private Answer page(String room, String query) {
+        var list = JSON.createObjectNode();
+        posts.reversed().stream()
+                .filter(post -> post.path("channel_id").asText().equals(room))
+                .skip(200 * Long.parseLong(query.replace("per_page=200&page=", "")))
+                .limit(200)
+                .forEach(post -> {
+                    list.withArrayProperty("order").add(post.path("id"));
+                    list.withObjectProperty("posts").set(post.path("id").asText(), post);
+                });
+        return new Answer(200, list);
+    }
+
+    private Optional<ObjectNode> post(String id) {
+        return posts.stream()
+                .filter(post -> post.path("id").asText().equals(id))
+                .findFirst();
+    }
+
+    private static Answer found(Optional<ObjectNode> thing) {
+        return thing.map(it -> new Answer(200, it)).orElse(no(404, "app.get.app_error"));
+    }
+
+    private static Answer no(int status, String error) {
+        return new Answer(status, JSON.createObjectNode().put("id", error).put("status_code", status));
+    }
+
+    @Override
+    public synchronized void onOpen(WebSocket socket, ClientHandshake handshake) {
+        var asked = handshake.getResourceDescriptor().split("\\?connection_id=" + id("c") + "&sequence_number=", -1);
+        if (!asked[0].equals("/api/v4/websocket")
+                || !handshake.getFieldValue("Authorization").equals("Bearer " + TOKEN)) {
+            socket.close();
+            return;
+        }
+        sockets.add(socket);
+        if (asked.length == 1) {
+            send("hello", JSON.createObjectNode().put("connection_id", id("c")));
+        } else {
+            events.stream().skip(Long.parseLong(asked[1])).forEach(socket::send);
+        }
+    }
+
+    @Override
+    public void onClose(WebSocket socket, int code, String reason, boolean remote) {}
+
+    @Override
+    public void onMessage(WebSocket socket, String message) {}
+
+    @Override
+    public void onError(WebSocket socket, Exception error) {}
+
+    @Override
+    public void close() {
+        http.stop(0);
+        try {
+            stop(1000, "");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

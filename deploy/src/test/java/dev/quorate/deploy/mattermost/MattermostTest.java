@@ -1,0 +1,142 @@
+package dev.quorate.deploy.mattermost;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.chat.mattermost.Directory;
+import dev.quorate.chat.mattermost.MattermostChat;
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.port.People;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.run.RunState;
+import dev.quorate.deploy.forgery.Scene;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MattermostTest {
+    private final FakeMattermost server = new FakeMattermost();
+    private final Scene scene = new Scene(
+            new Roster(Stream.of("alice", "bob", "carol")
+                    .collect(Collectors.toMap(
+                            name -> new People.Account("mattermost", FakeMattermost.id(name)),
+                            name -> new Person(name, Set.of("etcd-oncall"))))),
+            Map.of("prod", List.of("mattermost:" + FakeMattermost.id("ops"))));
+    private final MattermostChat chat = new MattermostChat(
+            server.settings(FakeMattermost.TOKEN),
+            scene.store(),
+            _ -> List.of(FakeMattermost.id("gone"), FakeMattermost.id("bob")),
+            scene.engine()::via,
+            new WallClock());
+
+    MattermostTest() throws IOException, InterruptedException {
+        scene.connect(chat);
+        chat.start(scene.engine());
+        Waiting.until("a socket", server::isConnected);
+    }
+
+    @AfterEach
+    void close() {
+        chat.close();
+        scene.close();
+        server.close();
+    }
+
+    @Test
+    void a_member_is_replaced_and_all_is_told_once_through_lost_answers_limits_and_a_cut_socket() {
+        server.answersToLose.set(2);
+        ask();
+        server.postsToLimit.set(2);
+        server.answersToLose.set(2);
+        server.cutSockets();
+        server.says("bob", "ops", card(), approval());
+        awaitTold("**Done: replace member");
+        Waiting.until(
+                "everything told",
+                () -> scene.store().outbox().waiting("mattermost", 0, 1).isEmpty());
+        assertThat(server.told())
+                .doesNotHaveDuplicates()
+                .noneMatch(text -> text.contains("Reply with"))
+                .anyMatch(text -> text.endsWith("@alice\n@bob"));
+        assertThat(server.files).anyMatch(file -> file.contains("SHA-256 of the lines above"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"from_webhook", "from_oauth_app", "from_plugin", "from_bot"})
+    void a_program_that_posts_in_a_persons_name_does_not_vote(String prop) {
+        ask();
+        server.says("bob", "ops", card(), "@quorate " + approval(), prop);
+        server.says("alice", "ops", card(), approval());
+        isRefused("The vote does not count");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "roles,system_guest,a guest",
+        "delete_at,17,deactivated",
+        "is_bot,true,a program",
+        "remote_id,r,another server"
+    })
+    void only_a_full_account_votes(String field, String value, String why) {
+        ask();
+        Objects.requireNonNull(server.users.get(FakeMattermost.id("bob"))).put(field, value);
+        server.says("bob", "ops", card(), approval());
+        isRefused(why);
+    }
+
+    @Test
+    void a_deleted_card_is_posted_again_before_a_vote_counts() {
+        ask();
+        var approval = approval();
+        server.delete(card());
+        server.says("bob", "ops", "", "@quorate " + approval);
+        isRefused("posting it again");
+        awaitTold("Reply with");
+    }
+
+    @Test
+    void check_finds_a_wrong_token_and_a_shared_channel() {
+        var ops = FakeMattermost.id("ops");
+        try (var wrong = new Directory(server.settings("wrong"));
+                var right = new Directory(server.settings(FakeMattermost.TOKEN))) {
+            assertThat(wrong.examine(ops).orElseThrow().instead()).contains("token");
+            assertThat(right.examine(ops)).isEmpty();
+            server.channel.put("shared", true);
+            assertThat(right.examine(ops).orElseThrow().why()).contains("shared");
+        }
+    }
+
+    private void ask() {
+        server.says("alice", "ops", "", "@Quorate: replace member 10.0.1.2 because its disk died");
+        awaitTold("@bob");
+    }
+
+    private String card() {
+        return scene.memo("mattermost", "card/" + scene.runs().getFirst()).orElseThrow();
+    }
+
+    /// As somebody copies it from the card.
+    private String approval() {
+        return server.told().getFirst().replaceFirst("(?s).*(`approve [^`]*`).*", "$1");
+    }
+
+    private void isRefused(String why) {
+        awaitTold(why);
+        scene.settle();
+        assertThat(scene.run("prod").orElseThrow().state()).isEqualTo(RunState.WAITING);
+    }
+
+    private void awaitTold(String words) {
+        Waiting.until(words, () -> server.told().stream().anyMatch(text -> text.contains(words)));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.quorate.deploy.slack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.quorate.chat.slack.fake.FakeSlack;
+import dev.quorate.chat.slack.fake.Person;
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.run.RunState;
+import dev.quorate.deploy.forgery.OpenPlan;
+import dev.quorate.deploy.forgery.ThreadPicture;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The story of the README on Slack, in an Enterprise Grid, by people who type no command.
+@Tag("slow")
+final class SlackStoryTest {
+    private static final String ROOM = Stage.SHARED;
+
+    private final FakeSlack slack = FakeSlack.start(new WallClock());
+    private final Stage stage;
+    private final Person alice;
+    private final Person bob;
+
+    SlackStoryTest() throws InterruptedException {
+        slack.joinsGrid("E0GRID001");
+        stage = new Stage(slack);
+        alice = slack.person(SlackPeople.ALICE.id());
+        bob = slack.person(SlackPeople.BOB.id());
+        stage.called.add(bob.id());
+        slack.changeUser(bob.id(), user -> {
+            user.addProperty("team_id", "T0SISTER1");
+            user.add("enterprise_user", JsonParser.parseString("{enterprise_id: E0GRID001, teams: [T0SISTER1]}"));
+        });
+    }
+
+    @AfterEach
+    void close() {
+        stage.close();
+        assertThat(slack.violations()).isEmpty();
+    }
+
+    @Test
+    void asked_with_the_shortcut_and_approved_from_another_workspace() throws IOException {
+        alice.usesShortcut(ROOM, alice.writes(ROOM, "", "its disk died"));
+        Waiting.until("the form", () -> slack.lastView().isPresent());
+        assertThat(slack.lastView().toString()).contains("its disk died");
+        alice.submits(
+                slack.lastView().orElseThrow(),
+                Map.of(
+                        "command",
+                        "replace member",
+                        "cluster",
+                        "delta",
+                        "member",
+                        "10.0.1.2",
+                        "reason",
+                        "its disk died"));
+        var plan = stage.awaitShown("delta", ROOM);
+        awaitTold();
+        var picture = new ThreadPicture("slack");
+        picture.part(
+                "The card, before the approval",
+                slack.message(ROOM, plan.card()).stream().toList(),
+                slack::file);
+        bob.clicks(ROOM, plan.card(), "approve");
+        var thread = told(plan);
+        picture.part("The same card at the end", thread.subList(0, 1), slack::file);
+        picture.part("Its thread", thread.subList(1, thread.size()), slack::file);
+        picture.save(Map.of(alice.id(), "alice", bob.id(), "bob"));
+        assertThat(thread).hasSizeLessThanOrEqualTo(9);
+    }
+
+    @Test
+    void a_refused_click_is_answered_through_its_own_response_and_the_home_tab_has_the_plan() {
+        var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
+        alice.clicks(ROOM, plan.card(), "approve");
+        Waiting.until("the answer", () -> !slack.whispers(ROOM).isEmpty());
+        awaitTold();
+        assertThat(slack.whispers(ROOM)).singleElement().asString().contains("response_type", "does not count");
+        assertThat(slack.transcript(ROOM)).doesNotContain("does not count");
+        bob.happens(JsonParser.parseString("{type: app_home_opened, tab: home, user: " + bob.id() + "}")
+                .getAsJsonObject());
+        Waiting.until("the Home tab", () -> slack.lastView().isPresent());
+        assertThat(slack.lastView().toString()).contains(plan.brief(), "gamma");
+    }
+
+    @Test
+    void a_button_says_a_question_and_never_a_vote() {
+        var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
+        bob.forges(ROOM, plan.card(), "say:approve " + plan.brief(), "");
+        bob.mentions(ROOM, "hello there");
+        Waiting.until("the buttons", () -> slack.sent(ROOM).toString().contains("say:health"));
+        bob.forges(ROOM, plan.card(), "say:health", "");
+        Waiting.until("the health", () -> slack.sent(ROOM).toString().contains("delta is"));
+        stage.settle();
+        assertThat(stage.scene().state(plan)).isEqualTo(RunState.WAITING);
+    }
+
+    @Test
+    @Tag("long")
+    void the_story_passes_with_dropped_sockets_twenty_seconds_of_429_and_ten_minutes_of_outage()
+            throws InterruptedException {
+        var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
+        stage.scene().cluster("delta").hold();
+        slack.cutSockets();
+        slack.faults().only("chat.postMessage");
+        slack.faults().slowDown(1, 20);
+        bob.mentions(ROOM, "approve " + plan.brief());
+        Waiting.until("the line of the start", () -> slack.transcript(ROOM).contains("approved by bob"));
+        slack.faults().outage(true);
+        slack.cutSockets();
+        stage.scene().cluster("delta").release();
+        new WallClock().pause(Duration.ofMinutes(10));
+        slack.faults().outage(false);
+        told(plan);
+    }
+
+    private List<JsonObject> told(OpenPlan plan) {
+        stage.scene().awaits(plan, RunState.DONE);
+        awaitTold();
+        var thread = slack.messages(ROOM).stream()
+                .filter(message -> message.has("bot_id"))
+                .toList();
+        assertThat(thread.getFirst().toString()).contains("Done: replace").doesNotContain("action_id", "Warning");
+        assertThat(thread.stream()
+                        .skip(1)
+                        .map(message -> message.get("text").getAsString())
+                        .collect(Collectors.joining("\n")))
+                .containsSubsequence(
+                        "approved by bob",
+                        "step 3 of",
+                        "step 10 of",
+                        "Left to do",
+                        "<@" + alice.id() + "> <@" + bob.id() + ">")
+                .containsOnlyOnce("step 3 of")
+                .containsOnlyOnce("Left to do");
+        return thread;
+    }
+
+    private void awaitTold() {
+        Waiting.until(
+                "everything told",
+                () -> stage.scene().store().outbox().waiting("slack", 0, 1).isEmpty());
+    }
+}

@@ -1,0 +1,96 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What people type who do not know the commands.
+final class TiredWordsTest {
+    private final RehearsalBot bot = new RehearsalBot(3);
+
+    @AfterEach
+    void close() {
+        bot.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "health?",
+                "Is etcd OK?",
+                "what’s wrong",
+                "/health",
+                "@quorate health",
+                "quorate health",
+                "why is 10.0.1.2 down"
+            })
+    void a_plain_question_gets_the_health(String typed) throws InterruptedException {
+        assertThat(bot.reply("alice", typed)).isInstanceOf(Notice.HealthSeen.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fix 10.0.1.2, `replace member 10.0.1.2`",
+        "restart etcd on 10.0.1.2, Ask `replace member 10.0.1.2`",
+        "restart etcd on 10.0.1.1, I did not plan to restart",
+        "replace member 10.0.1.2 its disk died, `replace member 10.0.1.2 because its disk died`",
+        "etcdctl member list, 10.0.1.3",
+        "snapshot, Save and verify a snapshot",
+        "defrag, the cluster can lose none",
+        "restart, `restart member X`",
+        "help, Now: health"
+    })
+    void other_words_lead_to_what_helps_with_a_wiped_member(String typed, String answer) throws InterruptedException {
+        bot.cluster.wipe(2);
+        assertThat(bot.answer("alice", typed)).contains(answer);
+        assertThat(bot.cluster.acts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "yes, approve",
+        "ok, approve",
+        "approve, approve",
+        "cancel, withdraw",
+        "undo, withdraw",
+        "rollback, withdraw"
+    })
+    void a_bare_word_decides_nothing_and_gets_the_command(String typed, String verb) throws InterruptedException {
+        bot.cluster.wipe(2);
+        var plan = bot.plan("replace member 10.0.1.2 because it died");
+        assertThat(bot.refusal("bob", typed)).contains("`" + verb + " " + plan);
+        assertThat(bot.record()).hasSize(1);
+    }
+
+    @Test
+    void the_same_ask_leads_to_the_plan_that_waits_and_an_expired_one_can_be_asked_again() throws InterruptedException {
+        bot.cluster.wipe(2);
+        var plan = bot.plan("replace member 10.0.1.2 because it died");
+        assertThat(bot.answer("alice", "replace member 10.0.1.2 because it died"))
+                .contains(plan);
+        assertThat(bot.journal.runs()).hasSize(1);
+        bot.clock.advance(Duration.ofMinutes(16));
+        bot.tick();
+        bot.awaits(RunState.EXPIRED);
+        assertThat(bot.refusal("bob", "approve " + plan)).contains("expired", "ask again " + plan);
+        assertThat(bot.plan("ask again " + plan)).isNotEqualTo(plan);
+    }
+
+    @Test
+    void a_member_that_was_killed_is_started_with_its_own_data() throws InterruptedException {
+        var member = bot.cluster.memberOn(2);
+        bot.cluster.kill(2);
+        bot.runs("restart member 10.0.1.2");
+        assertThat(bot.outcome().text()).startsWith("done");
+        assertThat(bot.cluster.memberOn(2)).isEqualTo(member);
+        assertThat(bot.answer("alice", "health")).contains("3 healthy");
+    }
+}
