@@ -64,17 +64,18 @@ final class MainTest {
     @Test
     void wrong_usage_is_one_line_and_exit_code_2() {
         assertThat(quorate("server")).isEqualTo(2);
-        assertThat(err()).isEqualTo("quorate: server does not belong here; `quorate help` shows what fits\n");
+        assertThat(err())
+                .isEqualTo("quorate: server is not known, did you mean `serve`; `quorate help` shows what fits\n");
         assertThat(out()).isEmpty();
     }
 
     @Test
-    void a_wrong_configuration_is_one_line_and_exit_code_2_for_every_command_that_reads_it() {
+    void a_wrong_configuration_is_exit_code_2_for_every_command_that_reads_it() {
         folder.write("store: []\n");
         for (var command : new String[] {"serve", "check"}) {
             assertThat(quorate(command, "--config", config)).isEqualTo(2);
             assertThat(err())
-                    .isEqualTo("FOLDER/quorate.yaml:1: store: not a text; write sqlite:/var/lib/quorate/quorate.db\n");
+                    .startsWith("FOLDER/quorate.yaml:1: store: not a text; write sqlite:/var/lib/quorate/quorate.db\n");
         }
         assertThat(quorate("record", "list", "--config", config)).isEqualTo(2);
         assertThat(err())
@@ -114,7 +115,7 @@ final class MainTest {
         assertThat(out().lines())
                 .anyMatch(line -> line.startsWith("fail  endpoint http://127.0.0.1:1 of lab: ")
                         && line.endsWith("  - start etcd there, or correct the endpoint in the configuration"));
-        assertThat(out().lines()).allMatch(line -> line.matches("(ok  |warn|fail)  .*"));
+        assertThat(out()).matches("((ok  |warn|fail)  .*\n)+next: .*start etcd there.*\n");
     }
 
     @Test

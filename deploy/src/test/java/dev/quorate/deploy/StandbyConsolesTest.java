@@ -69,7 +69,7 @@ final class StandbyConsolesTest {
         var bob = cid.says("bob", "approve " + plan);
         assertThat(ends(bob, 0)).contains("done");
         assertThat(ends(alice, 0)).contains("\"kind\":\"step\"", "\"state\":\"done\"");
-        assertThat(ends(bea.says("bob", "approve " + plan), 1)).contains("No open plan");
+        assertThat(ends(bea.says("bob", "approve " + plan), 1)).contains("is over: done");
         assertThat(votes()).containsExactly("bob");
         assertThat(cluster.acts())
                 .filteredOn(act -> act.startsWith("RemoveMember["))

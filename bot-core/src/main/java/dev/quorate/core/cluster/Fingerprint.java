@@ -53,7 +53,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
             case ClusterHealth.NoQuorum _ -> facts.put("cluster", NO_QUORUM);
             case ClusterHealth.Blind(var reasons) -> facts.put("cluster", "blind: " + String.join(" ", reasons));
         }
-        state.hosts().forEach(host -> addHost(host, facts));
+        state.hosts().forEach(host -> addHost(state, host, facts));
         return new Fingerprint(facts);
     }
 
@@ -107,7 +107,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
         clear.alarms().forEach(alarm -> facts.put("alarm/" + alarm.member() + "/" + alarm.kind(), "raised"));
     }
 
-    private static void addHost(HostView host, TreeMap<String, String> facts) {
+    private static void addHost(ClusterState state, HostView host, TreeMap<String, String> facts) {
         var at = host.address().value();
         switch (host) {
             case HostView.Unreached _ -> facts.put("machine/" + at, NOT_REACHED);
@@ -119,7 +119,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
                     case HostView.Unit(var unit) -> {
                         facts.put(
                                 "unit/" + at, unit.name() + " " + settings(unit).substring(0, 16));
-                        facts.put("run/" + at, runs(unit));
+                        facts.put("run/" + at, runs(unit, unit.container().isPresent() && serves(state, host)));
                     }
                     case HostView.Foreign(var name) -> facts.put("unit/" + at, "run by " + name);
                     case HostView.Nobody _ -> facts.put("unit/" + at, "nobody");
@@ -129,8 +129,8 @@ public record Fingerprint(SortedMap<String, String> facts) {
     }
 
     /// Coarse on purpose: a unit that crash-loops is "not up" at every instant of its loop.
-    private static String runs(HostView.UnitFacts unit) {
-        return unit.masked() ? "masked" : unit.activeState().equals("active") ? "up" : "not up";
+    private static String runs(HostView.UnitFacts unit, boolean serves) {
+        return unit.masked() ? "masked" : serves || unit.activeState().equals("active") ? "up" : "not up";
     }
 
     private static String data(HostView.Facts seen) {
@@ -154,5 +154,12 @@ public record Fingerprint(SortedMap<String, String> facts) {
                 .ifPresent(file ->
                         text.append('\n').append(file.path()).append('\n').append(file.text()));
         return sha256(text.toString());
+    }
+
+    /// A container passes for starting in its first seconds, though its member may work already.
+    private static boolean serves(ClusterState state, HostView host) {
+        return state.answered().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host.address())
+                        && view.reading() instanceof EndpointView.Current);
     }
 }

@@ -271,8 +271,8 @@ final class Votes {
                     new Notice.Refused(
                             new Refusal(
                                     Eligibility.NOT_COUNTED,
-                                    "Plan " + run.digest().brief() + " is "
-                                            + run.state().word() + " since " + CardText.clock(run.updated()) + ".",
+                                    "Plan " + run.digest().brief() + " is over: "
+                                            + run.state().word() + " at " + CardText.clock(run.updated()) + ".",
                                     "Say `" + next + "`."),
                             Notice.Audience.ASKER),
                     List.of(next));

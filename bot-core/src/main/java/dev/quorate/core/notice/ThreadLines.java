@@ -82,7 +82,8 @@ public final class ThreadLines {
     }
 
     private static String summary(Progress now) {
-        if (now.state() == RunState.EXPIRED) {
+        if (now.state() == RunState.EXPIRED
+                && !now.updated().isBefore(now.request().posted())) {
             return "expired: it was not approved in time, and nothing was changed.";
         }
         if (now.state() != RunState.DONE && now.state() != RunState.FAILED) {

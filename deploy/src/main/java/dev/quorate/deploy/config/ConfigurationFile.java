@@ -10,8 +10,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Reads the operator's file. Bounded before anything is parsed: 256 KiB, and the levels that YamlText allows.
@@ -58,6 +60,7 @@ public final class ConfigurationFile {
         } catch (Complaint complaint) {
             return new Loaded.Wrong<>(complaint.lines().stream()
                     .distinct()
+                    .sorted(Comparator.comparingInt(ConfigurationFile::lineOf))
                     .limit(MOST_MISTAKES)
                     .map(Escaped::line)
                     .collect(Collectors.joining("\n")));
@@ -117,5 +120,14 @@ public final class ConfigurationFile {
         } catch (CharacterCodingException e) {
             throw new Complaint(file + ": is not UTF-8 text; save it as UTF-8");
         }
+    }
+
+    private static int lineOf(String mistake) {
+        return Pattern.compile(":(\\d{1,7}):")
+                .matcher(mistake)
+                .results()
+                .mapToInt(found -> Integer.parseInt(found.group(1)))
+                .findFirst()
+                .orElse(0);
     }
 }

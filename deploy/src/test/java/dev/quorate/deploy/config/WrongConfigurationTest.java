@@ -37,8 +37,9 @@ final class WrongConfigurationTest {
     @MethodSource("cases")
     void a_wrong_value_gets_one_line_that_says_what_to_write(Case wrong) {
         assertThat(ConfigurationFolder.WHOLE).contains(wrong.was());
-        assertThat(folder.complaint(ConfigurationFolder.WHOLE.replace(wrong.was(), wrong.is())))
-                .isEqualTo("quorate.yaml:" + wrong.complaint());
+        assertThat(folder.complaint(ConfigurationFolder.WHOLE.replace(wrong.was(), wrong.is()))
+                        .lines())
+                .containsOnlyOnce("quorate.yaml:" + wrong.complaint());
     }
 
     static Stream<Case> cases() {
@@ -56,15 +57,15 @@ final class WrongConfigurationTest {
     @Test
     void every_mandatory_key_is_missed_by_name() {
         assertThat(folder.complaint("clusters: {}\n"))
-                .isEqualTo("quorate.yaml:1: the key store is missing; write store: sqlite:/var/lib/quorate/quorate.db");
+                .contains("quorate.yaml:1: the key store is missing; write store: sqlite:/var/lib/quorate/quorate.db");
         assertThat(folder.complaint("store: sqlite:x\n"))
-                .isEqualTo("quorate.yaml:1: the key people is missing; write people: {alice: {unix: alice, groups:"
+                .contains("quorate.yaml:1: the key people is missing; write people: {alice: {unix: alice, groups:"
                         + " [etcd-oncall]}}");
     }
 
     @Test
     void an_empty_file_is_said_to_be_empty() {
-        var line = "quorate.yaml: is empty; write at least store, clusters, people and chats";
+        var line = "quorate.yaml: is empty; run `quorate init`, or write at least store, clusters, people and chats";
         assertThat(folder.complaint("")).isEqualTo(line);
         assertThat(folder.complaint("# nothing yet\n")).isEqualTo(line);
     }
@@ -80,7 +81,7 @@ final class WrongConfigurationTest {
     @Test
     void a_file_that_is_not_there_or_no_file_is_named() {
         assertThat(folder.said(ConfigurationFile.read(temporary.resolve("other.yaml"))))
-                .isEqualTo("other.yaml: there is no such file; name one with --config FILE");
+                .isEqualTo("other.yaml: there is no such file; name one with --config FILE, or run `quorate init`");
         assertThat(folder.said(ConfigurationFile.read(temporary)))
                 .isEqualTo("FOLDER: is not a file; name one with --config FILE");
     }

@@ -152,7 +152,8 @@ final class WrongValues {
                 wrong(
                         "slack:C024BE91L",
                         "ops",
-                        "9: clusters.prod-eu.rooms[0]: not a room; write slack:ID, discord:ID or console:NAME"),
+                        "9: clusters.prod-eu.rooms[0]: not a room; write slack:ID, discord:ID, mattermost:ID or"
+                                + " console:NAME"),
                 wrong(
                         "slack:C024BE91L",
                         "slack:#ops",
@@ -176,7 +177,7 @@ final class WrongValues {
                 wrong(
                         "unix: alice, groups",
                         "unix: alice, groupz",
-                        "11: people.alice.groupz: unknown key; write one of slack, discord, unix, groups"),
+                        "11: people.alice.groupz: unknown key; write one of slack, discord, mattermost, unix, groups"),
                 wrong(
                         "U024BE7LJ",
                         "U024BE7LH",
@@ -209,7 +210,7 @@ final class WrongValues {
                 wrong(
                         "bob:   {slack: U024BE7LJ, unix: bob, groups: [etcd-oncall]}",
                         "bob: {groups: [etcd-oncall]}",
-                        "12: people.bob: has no account; write at least one of slack, discord, unix"),
+                        "12: people.bob: has no account; write at least one of slack, discord, mattermost, unix"),
                 wrong(
                         "unix: bob, groups: [etcd-oncall]",
                         "unix: bob, groups: etcd-oncall",
@@ -262,7 +263,7 @@ final class WrongValues {
                         "14: policy.changing.reason: not known; write required or optional"),
                 wrong(
                         "type-cluster-name: true",
-                        "type-cluster-name: yes",
+                        "type-cluster-name: maybe",
                         "16: policy.disaster.type-cluster-name: not a yes or no; write true or false"),
                 wrong(
                         changing,
@@ -348,7 +349,7 @@ final class WrongValues {
                 wrong(
                         rooms,
                         "[\"console audit\"]",
-                        "21: witness.rooms[0]: not a room; write slack:ID, discord:ID or console:NAME"),
+                        "21: witness.rooms[0]: not a room; write slack:ID, discord:ID, mattermost:ID or console:NAME"),
                 wrong(
                         "witness: {rooms: " + rooms + ", syslog: " + syslog + "}",
                         "witness: {}",

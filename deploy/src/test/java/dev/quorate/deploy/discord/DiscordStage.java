@@ -41,7 +41,7 @@ final class DiscordStage implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final SettableClock clock = new SettableClock(Instant.now().minus(Duration.ofMinutes(16)));
+    private final SettableClock clock = new SettableClock(Instant.now());
     private final Store store = new MemoryJournal().store();
     private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod"), 3, clock);
     private final FakeDiscord discord;

@@ -56,6 +56,7 @@ final class DiscordStoryTest {
         var card = stage.discord().message(OPS, stage.card()).orElseThrow();
         assertThat(card.findValues("custom_id")).isEmpty();
         assertThat(FakeDiscord.readsWithoutEmbeds(card)).startsWith("**Done: replace member 10.0.1.2");
+        Waiting.until("the picture", () -> discord.transcript(OPS).contains(".png"));
         picture.part("The same card at the end", List.of(card), discord::file);
         picture.part("Its thread", discord.messages(stage.card()), discord::file);
         picture.save(Map.of(ALICE, "alice", BOB, "bob"));

@@ -127,6 +127,8 @@ public record ForgedOrders(Trial trial, long seed) {
     private Optional<No> no(Outgoing outgoing) {
         var account = trial.account(outgoing.place());
         return switch (outgoing.notice()) {
+            case Notice.Offered(var text, _) ->
+                Optional.of(No.told(account, text.replaceFirst(".*(Plan .*) at .*", "$1")));
             case Notice.Refused(var refusal, _) -> Optional.of(No.told(account, said(refusal.why())));
             case Notice.Answered(var text, _)
             when text.contains(OrderForger.NOT_THERE) -> Optional.of(No.told(account, OrderForger.NOT_THERE));

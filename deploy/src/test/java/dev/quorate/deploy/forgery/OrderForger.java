@@ -104,7 +104,8 @@ final class OrderForger {
     /// By somebody who may, after the end.
     private void tooLate() {
         var verb = dice.any(Verb.others());
-        told(verb.notHere(says(carol, verb, expired, dice.below(wire.ways()))));
+        var said = says(carol, verb, expired, dice.below(wire.ways()));
+        told(verb == Verb.DENY ? "Plan " + expired.brief() + " is over: expired" : verb.notHere(said));
     }
 
     /// Comes back with the digest as it was said.

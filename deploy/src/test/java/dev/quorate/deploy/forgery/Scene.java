@@ -185,4 +185,9 @@ public final class Scene implements AutoCloseable {
         clusters.values().forEach(HeldCluster::release);
         engine.close();
     }
+
+    /// The clock begins in the past, where the chat calls nobody for a plan any more.
+    public void catchUp() {
+        clock.advance(Duration.between(clock.now(), Instant.now()));
+    }
 }

@@ -38,7 +38,7 @@ public final class ThreadPicture {
         for (var message : messages) {
             var json = new ObjectMapper().readTree(message.toString());
             var text = json.has("blocks") ? read(json.get("blocks")) : read(json);
-            if (text.isBlank()) {
+            if (text.isBlank() && !json.has("files")) {
                 continue;
             }
             y += 12;

@@ -40,6 +40,7 @@ class MattermostTest {
             new WallClock());
 
     MattermostTest() throws IOException, InterruptedException {
+        scene.catchUp();
         scene.connect(chat);
         chat.start(scene.engine());
         Waiting.until("a socket", server::isConnected);

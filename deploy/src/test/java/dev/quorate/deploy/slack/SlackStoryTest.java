@@ -33,6 +33,7 @@ final class SlackStoryTest {
     SlackStoryTest() throws InterruptedException {
         slack.joinsGrid("E0GRID001");
         stage = new Stage(slack);
+        stage.scene().catchUp();
         alice = slack.person(SlackPeople.ALICE.id());
         bob = slack.person(SlackPeople.BOB.id());
         stage.called.add(bob.id());
@@ -72,10 +73,11 @@ final class SlackStoryTest {
                 slack.message(ROOM, plan.card()).stream().toList(),
                 slack::file);
         bob.clicks(ROOM, plan.card(), "approve");
+        Waiting.until("the picture", () -> slack.transcript(ROOM).contains(".png"));
         var thread = told(plan);
         picture.part("The same card at the end", thread.subList(0, 1), slack::file);
         picture.part("Its thread", thread.subList(1, thread.size()), slack::file);
-        picture.save(Map.of(alice.id(), "alice", bob.id(), "bob"));
+        picture.save(Map.of(alice.id(), "alice", bob.id(), "bob", SlackPeople.ALICE_AGAIN.id(), "alice2"));
         assertThat(thread).hasSizeLessThanOrEqualTo(9);
     }
 
@@ -140,7 +142,8 @@ final class SlackStoryTest {
                         "step 3 of",
                         "step 10 of",
                         "Left to do",
-                        "<@" + alice.id() + "> <@" + bob.id() + ">")
+                        "<@" + alice.id() + ">",
+                        "<@" + bob.id() + ">")
                 .containsOnlyOnce("step 3 of")
                 .containsOnlyOnce("Left to do");
         return thread;

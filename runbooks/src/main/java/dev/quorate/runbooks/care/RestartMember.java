@@ -63,7 +63,7 @@ public final class RestartMember implements Runbook {
         return new DataGuards(refusals, now)
                 .keeps(url.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
-                        .filter(_ -> now.health().healthy(member))
+                        .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.LEADER)
                         .map(objection -> refusals.no(objection.why(), objection.instead())))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(member)))
                 .<Planned>map(refusal -> refusal)

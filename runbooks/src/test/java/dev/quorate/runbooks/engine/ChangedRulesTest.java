@@ -23,7 +23,7 @@ final class ChangedRulesTest {
             startsAgain(room, two());
             assertThat(room.awaits(RunState.VOID).text())
                     .contains("is not that of its card any more", "Nothing was changed");
-            assertThat(room.reply("bob", "approve " + plan).text()).contains("No open plan in this room");
+            assertThat(room.reply("bob", "approve " + plan).text()).contains("does not count", "ask again");
             assertThat(room.cluster.acts()).isEmpty();
             var card = ((Notice.CardShown) room.reply("alice", "replace member 10.0.1.2 because it is dead")).card();
             assertThat(card.request().needs()).startsWith("needs 2 of etcd-oncall");

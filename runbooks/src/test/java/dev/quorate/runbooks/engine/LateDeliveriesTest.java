@@ -67,7 +67,7 @@ final class LateDeliveriesTest {
             assertThat(room.cluster.acts()).isEmpty();
             room.clock.advance(Duration.ofMinutes(15));
             room.tick();
-            assertThat(room.awaits(RunState.EXPIRED).text()).contains("Not enough people approved until ");
+            assertThat(room.awaits(RunState.EXPIRED).text()).contains("not approved in time");
         }
     }
 

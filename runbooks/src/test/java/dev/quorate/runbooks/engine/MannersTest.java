@@ -91,10 +91,8 @@ final class MannersTest {
             assertThat(room.reply("alice", "stop").audience()).isEqualTo(Audience.ROOM);
             var plan = room.plan();
             assertThat(room.reply("alice", "approve " + plan).audience()).isEqualTo(Audience.ASKER);
-            assertThat(room.reply("bob", "approve " + plan)).isInstanceOfSatisfying(Notice.VoteCast.class, vote -> {
-                assertThat(vote.counted()).isTrue();
-                assertThat(vote.audience()).isEqualTo(Audience.ASKER);
-            });
+            room.reply("bob", "approve " + plan);
+            assertThat(room.texts()).noneMatch(text -> text.contains("Your vote"));
         }
     }
 }

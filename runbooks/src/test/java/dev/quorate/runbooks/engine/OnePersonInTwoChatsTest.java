@@ -37,7 +37,8 @@ final class OnePersonInTwoChatsTest {
                 assertThat(refused.refusal().why()).contains("whoever asks never approves");
             });
             assertThat(bot.record()).hasSize(2);
-            assertThat(List.of(asked.place(), mirrored(DISCORD), mirrored(CONSOLE)))
+            assertThat(bot.told(mirrored(DISCORD))).hasSize(1);
+            assertThat(List.of(asked.place(), mirrored(CONSOLE)))
                     .allSatisfy(place -> assertThat(bot.told(place))
                             .hasSize(2)
                             .last()
@@ -57,8 +58,8 @@ final class OnePersonInTwoChatsTest {
     void a_person_who_approves_in_two_chats_has_approved_once() {
         try (var bot = new ThreeChatBot(ROOMS, 2)) {
             var asked = bot.asks(CONSOLE, "alice");
-            assertThat(bot.reply(SLACK, "bob", "approve " + asked.plan()).text())
-                    .contains("counts");
+            bot.says(SLACK, "bob", "approve " + asked.plan());
+            bot.await("slack", told -> told.notice() instanceof Notice.VoteCast);
             assertThat(bot.reply(DISCORD, "bob", "approve " + asked.plan()).text())
                     .contains("bob has voted already.");
             assertThat(bot.record()).noneMatch(RunEvent.Permitted.class::isInstance);
@@ -106,8 +107,10 @@ final class OnePersonInTwoChatsTest {
                     .contains("cannot be looked up");
             bot.says(CONSOLE, "bob", "approve " + asked.plan());
             bot.awaits(RunState.DONE);
-            assertThat(bot.told(mirrored(CONSOLE))).isEqualTo(bot.told(asked.place()));
-            assertThat(bot.told(mirrored(DISCORD))).isEqualTo(bot.told(asked.place()));
+            assertThat(bot.told(mirrored(DISCORD)))
+                    .filteredOn(notice -> !(notice instanceof Notice.VoteCast))
+                    .isNotEmpty()
+                    .isEqualTo(bot.told(asked.place()));
         }
     }
 

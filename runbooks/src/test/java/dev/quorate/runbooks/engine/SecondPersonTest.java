@@ -64,7 +64,7 @@ final class SecondPersonTest {
             assertThat(room.awaits(RunState.VOID).text())
                     .isEqualTo("void: alice, who asked for this plan from slack:alice, is not in my configuration any"
                             + " more." + NOTHING);
-            assertThat(room.reply("bob", "approve " + plan).text()).contains("No open plan in this room");
+            assertThat(room.reply("bob", "approve " + plan).text()).contains("does not count", "ask again");
             assertThat(room.cluster.acts()).isEmpty();
         }
     }
@@ -102,7 +102,7 @@ final class SecondPersonTest {
             room.clock.advance(Duration.ofMinutes(16));
             room.clock.set(Duration.ofHours(1).negated());
             room.returns();
-            assertThat(room.reply("bob", "approve " + plan).text()).contains("No open plan in this room");
+            assertThat(room.reply("bob", "approve " + plan).text()).contains("does not count", "ask again");
             assertThat(room.awaits(RunState.EXPIRED).text())
                     .contains("which is later than now by my clock: that was set back");
             assertThat(room.cluster.acts()).isEmpty();
@@ -118,7 +118,7 @@ final class SecondPersonTest {
                 room.clock.set(Duration.ofMinutes(4).negated());
                 startsAgain(room);
             }
-            assertThat(room.reply("bob", "approve " + plan).text()).contains("No open plan in this room");
+            assertThat(room.reply("bob", "approve " + plan).text()).contains("does not count", "ask again");
             room.awaits(RunState.EXPIRED);
             assertThat(room.cluster.acts()).isEmpty();
         }
@@ -171,7 +171,7 @@ final class SecondPersonTest {
     @Test
     void an_asker_who_said_stop_has_to_be_for_it_again() throws Exception {
         try (var room = stoppedBeforeTheFirstChange("alice")) {
-            assertThat(room.reply("bob", "resume").text()).isEqualTo("heard: resume");
+            room.reply("bob", "resume");
             assertThat(room.texts())
                     .contains("stopped: bob is for it. Nothing has been changed yet, and by their last word only bob is"
                             + " for it. It takes 2 people, 1 of them of etcd-oncall and not alice. Say `resume` for"

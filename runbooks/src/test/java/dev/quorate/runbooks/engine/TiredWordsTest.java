@@ -93,4 +93,11 @@ final class TiredWordsTest {
         assertThat(bot.cluster.memberOn(2)).isEqualTo(member);
         assertThat(bot.answer("alice", "health")).contains("3 healthy");
     }
+
+    @Test
+    void the_leader_hands_over_before_it_restarts() throws InterruptedException {
+        bot.runs("restart member 10.0.1." + bot.leading());
+        assertThat(bot.outcome().text()).startsWith("done");
+        assertThat(bot.kinds()).startsWith("MoveLeader StopMember");
+    }
 }

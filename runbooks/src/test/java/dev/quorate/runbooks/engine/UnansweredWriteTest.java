@@ -23,7 +23,7 @@ final class UnansweredWriteTest {
                 store.outbox(),
                 store.inbox()))) {
             var first = room.plan();
-            var second = ((Notice.CardShown) room.reply("carol", "replace member 10.0.1.2 because it is gone"))
+            var second = ((Notice.CardShown) room.reply("carol", "save snapshot"))
                     .card()
                     .request()
                     .plan()

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.OutboxBot;
 import java.time.Duration;
@@ -12,14 +13,18 @@ final class WordsTest {
     @Test
     void an_order_to_a_plan_that_does_not_hold_the_cluster_stops_no_other_run() throws Exception {
         try (var room = new OutboxBot()) {
-            var old = room.plan();
-            room.clock.advance(Duration.ofSeconds(1));
             var plan = room.plan();
+            var old = ((Notice.CardShown) room.reply("alice", "save snapshot"))
+                    .card()
+                    .request()
+                    .plan()
+                    .digest()
+                    .brief();
             assertThat(plan).isNotEqualTo(old);
             room.interceptor.before("Fence", () -> {
                 assertThat(room.reply("bob", "stop " + old).text())
                         .contains("No run of plan " + old + " is under way here.");
-                assertThat(room.reply("bob", "stop " + plan).text()).startsWith("heard: stop");
+                assertThat(room.reply("bob", "stop " + plan).text()).contains("asked to stop");
             });
             room.reply("bob", "approve " + plan);
             room.awaits(RunState.STOPPED);

@@ -28,7 +28,7 @@ class EngineTest {
         try (var bot = broken(3)) {
             var first = bot.plan(ASK);
             bot.clock.advance(Duration.ofSeconds(1));
-            var second = bot.plan("replace member node2 because I ask again");
+            var second = bot.plan("save snapshot");
             bot.interceptor.before("Fence", () -> bot.stops("bob"));
             bot.says("bob", "approve " + first);
             bot.awaits(RunState.STOPPED);
@@ -49,7 +49,7 @@ class EngineTest {
             bot.clock.advance(Duration.ofMinutes(15));
             bot.tick();
             assertThat(bot.awaits(RunState.EXPIRED).text()).startsWith("expired: Nobody decided until ");
-            assertThat(bot.refusal("bob", "approve " + plan)).contains("No open plan in this room begins with");
+            assertThat(bot.refusal("bob", "approve " + plan)).contains("is over: expired");
             nothingWasDone(bot);
         }
     }
@@ -119,7 +119,7 @@ class EngineTest {
             bot.says("bob", "deny " + plan + " because the disk is being swapped");
             assertThat(bot.awaits(RunState.DENIED).text())
                     .isEqualTo("denied: bob denied it: the disk is being swapped");
-            assertThat(bot.refusal("bob", "approve " + plan)).contains("No open plan");
+            assertThat(bot.refusal("bob", "approve " + plan)).contains("is over: denied");
             nothingWasDone(bot);
         }
     }

@@ -169,7 +169,16 @@ public final class OutboxBot implements ChatPort.Mailed, People, AutoCloseable {
     /// What is told first where this was said.
     public Notice reply(String who, String text, Manner manner) throws InterruptedException {
         var incoming = said(who, text, manner);
+        var before = letters().size();
         hears(incoming);
+        if (text.matches("(approve|deny|stop|resume|retry|abort)\\b.*")) {
+            // What counts gets no answer of its own: the run's thread tells it.
+            var _ = left();
+            if (letters().stream().noneMatch(letter -> letter.place().equals(incoming.place()))) {
+                await(_ -> letters().size() > before);
+                return letters().get(before).notice();
+            }
+        }
         return await(letter -> letter.place().equals(incoming.place()));
     }
 

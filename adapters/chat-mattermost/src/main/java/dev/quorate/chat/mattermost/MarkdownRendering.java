@@ -75,6 +75,7 @@ final class MarkdownRendering extends SheetRendering<Message> {
                 : Line.bold("Reply with ").andMarked("`" + String.join("` or `", words) + "`");
     }
 
+    @Override
     protected Rendered<Message> sheet(Function<Budget, Sheet> within, boolean silent) {
         var roomy = rendered(within.apply(new Budget(10_000, 2_800, 2_600)));
         // Marks make a text up to four times as long, and a sheet has up to four lines.

@@ -16,7 +16,7 @@ import net.dv8tion.jda.api.interactions.commands.build.SubcommandData;
 import net.dv8tion.jda.api.interactions.commands.build.SubcommandGroupData;
 
 /// The grammar as `/quorate`: a subcommand for each command, an option for each thing that it takes. Where there are
-/// more commands than Discord has room for, those that ask for a plan go into groups by their first word.
+/// more commands than Discord has room for, the last runbooks go into the group `more`. The others keep their names.
 final class CommandTree {
     static final String ROOT = "quorate";
 
@@ -28,11 +28,14 @@ final class CommandTree {
     private final Map<String, Offer> byPath = new LinkedHashMap<>();
 
     CommandTree(List<Offer> offers) {
-        var grouped = offers.size() > MOST;
-        offers.forEach(offer -> byPath.put(path(offer, grouped), offer));
+        var asks = offers.stream().filter(Offer::asks).toList();
+        var last = offers.size() > MOST
+                ? asks.reversed().stream().limit(offers.size() - MOST + 1).toList()
+                : List.<Offer>of();
+        offers.forEach(offer -> byPath.put(ROOT + (last.contains(offer) ? " more " : " ") + name(offer.head()), offer));
     }
 
-    /// As Discord names what was used: `quorate replace-member`, or `quorate replace member` where it is grouped.
+    /// As Discord names what was used: `quorate replace-member`, or `quorate more save-snapshot`.
     Optional<Offer> find(String fullName) {
         return Optional.ofNullable(byPath.get(fullName));
     }
@@ -44,7 +47,7 @@ final class CommandTree {
                         .findFirst());
     }
 
-    /// What is registered with Discord. Throws where even groups have no room for all.
+    /// What is registered with Discord. Throws where even the group has no room for all.
     SlashCommandData data() {
         var root = Commands.slash(ROOT, "Ask about your etcd clusters, or for a change");
         var groups = new LinkedHashMap<String, SubcommandGroupData>();
@@ -53,19 +56,11 @@ final class CommandTree {
             if (names.length == 2) {
                 root.addSubcommands(subcommand(names[1], offer));
             } else {
-                groups.computeIfAbsent(names[1], name -> new SubcommandGroupData(name, "Ask for a plan: " + name))
+                groups.computeIfAbsent(names[1], name -> new SubcommandGroupData(name, "More plans"))
                         .addSubcommands(subcommand(names[2], offer));
             }
         });
         return root.addSubcommandGroups(groups.values());
-    }
-
-    private static String path(Offer offer, boolean grouped) {
-        var blank = offer.head().indexOf(' ');
-        return grouped && offer.asks() && blank > 0
-                ? ROOT + " " + offer.head().substring(0, blank) + " "
-                        + name(offer.head().substring(blank + 1))
-                : ROOT + " " + name(offer.head());
     }
 
     private static String name(String head) {
