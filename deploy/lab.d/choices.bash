@@ -55,6 +55,7 @@ refuse_bad_etcd() {
     || refuse "deploy/lab up --etcd takes a release from 3.5.0 on, as in 3.6.17, not '${choice[etcd]}'; --suite bookworm has $(etcd_of_suite bookworm)."
   # It ignores discovery without a word, and each member founds a cluster of its own.
   ! etcd_is_from 7 || choice[static]=yes
+  [[ ${choice[flavor]} != kubeadm ]] || choice[static]=yes # its manifest always has a list
 }
 
 etcd_of_suite() { # [SUITE]

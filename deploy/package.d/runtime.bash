@@ -48,7 +48,7 @@ pack_image_base() { # FILE
   { find "$base/bin" "$tree/lib/quorate/runtime" \( -name '*.so' -o -path '*/bin/*' \) -exec ldd {} + 2>/dev/null || true; } \
     | grep -oE '[[:space:]]/(usr/)?lib[^ ]+' | sort -u | while read -r program; do install -D "$program" "$base$program"; done
   mkdir -p "$base"/{etc/quorate,tmp,var/lib/quorate,run/quorate}
-  echo 'quorate:x:65532:65532::/var/lib/quorate:/bin/sh' >"$base/etc/passwd"
+  printf '%s\n' 'root:x:0:0::/:/bin/sh' 'quorate:x:65532:65532::/var/lib/quorate:/bin/sh' >"$base/etc/passwd"
   settle "$base"
   tar --create --sort=name --owner=0 --group=0 --numeric-owner --exclude={tmp,var,run} --file="$1" --directory="$base" .
   tar --append --owner=65532 --group=65532 --numeric-owner --file="$1" --directory="$base" tmp var/lib/quorate run/quorate

@@ -128,9 +128,9 @@ final class ArgumentsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "''                            | a command is missing; `quorate help` shows what fits",
                 "record                        | a command is missing; `quorate help record` shows what fits",
-                "srve                          | srve does not belong here; `quorate help` shows what fits",
+                "srve                          | srve is not known, did you mean `serve`; `quorate help` shows what"
+                        + " fits",
                 "serve now                     | now does not belong here; `quorate help serve` shows what fits",
                 "serve --port 1                | --port 1 does not belong here; `quorate help serve` shows what fits",
                 "serve --config                | --config is missing or has no value; `quorate help serve` shows what"

@@ -80,6 +80,7 @@ final class FreshMachineTest {
         program("deploy/etcd-binary", "echo /bin/true");
         program("deploy/demo", "exit 0");
         program("deploy/proof", "exit 0");
+        program("deploy/first-run", "exit 0");
         var ended = run("test");
         assertThat(ended.code()).isZero();
         assertThat(ended.said())
@@ -106,6 +107,7 @@ final class FreshMachineTest {
         program("deploy/etcd-binary", "echo /bin/true");
         program("deploy/demo", "exit 0");
         program("deploy/proof", "exit 0");
+        program("deploy/first-run", "exit 0");
         program("bin/mvn", "echo \"looks in $PATH.\"");
         assertThat(run(USERS_PATH, "bash", temporary + "/deploy/test").said()).contains(":/usr/sbin:/sbin.\n");
         program("bin/uname", "echo \"$PATH\"");

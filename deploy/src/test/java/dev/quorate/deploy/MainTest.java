@@ -225,4 +225,10 @@ final class MainTest {
                 .hasLineCount(3)
                 .containsSubsequence(":1: store", ":4: clusters.lab.endpoints", ":9: people.bob.unx");
     }
+
+    @Test
+    void the_bare_name_leads_to_a_rehearsal_then_to_init_then_to_health() {
+        assertThat(quorate()).isEqualTo(2);
+        assertThat(err()).containsSubsequence("quorate rehearse", "quorate init", "quorate health");
+    }
 }

@@ -78,8 +78,8 @@ final class AdviceLabTest {
     @Test
     void a_start_that_systemd_cuts_short_is_named() throws InterruptedException {
         boot();
-        losesDisk(2);
         dropIn("TimeoutStartSec=3\nExecStartPre=/bin/sleep 6");
+        Lab.on(2, "! sudo systemctl restart etcd2");
         try (var bot = LabBot.in(folder, Map.of())) {
             awaits(bot, "2 healthy");
             assertThat(outcome(bot, "replace member 10.0.1.2").text()).contains("TimeoutStartSec");
@@ -91,7 +91,7 @@ final class AdviceLabTest {
             throws InterruptedException, IOException {
         boot("--tls");
         losesDisk(2);
-        for (var file : List.of("/etc/ssl/etcd/etcd.pem", "/etc/ssl/etcd/etcd.key")) {
+        for (var file : List.of("etc/ssl/etcd/etcd.pem", "etc/ssl/etcd/etcd.key")) {
             Files.write(Lab.file(2, file), Files.readAllBytes(Lab.file(3, file)));
         }
         try (var bot = LabBot.in(folder, Map.of())) {

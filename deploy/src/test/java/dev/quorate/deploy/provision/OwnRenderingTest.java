@@ -15,6 +15,7 @@ import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.deploy.check.Watch;
+import dev.quorate.runbooks.provision.HostForm;
 import dev.quorate.runbooks.provision.NewHost;
 import dev.quorate.runbooks.provision.Provisioning;
 import dev.quorate.runbooks.provision.Rendering;
@@ -29,6 +30,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// What we render is read by the same parser that reads the files of others, and has to pass the same check.
 final class OwnRenderingTest {
@@ -235,5 +238,18 @@ final class OwnRenderingTest {
                 watch.inventory().endpoints().getFirst(),
                 Duration.ofSeconds(5));
         assertThat(added).isInstanceOf(Outcome.Done.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(HostForm.class)
+    void the_file_of_each_installation_is_read_as_the_member_that_was_added(HostForm form) throws InterruptedException {
+        var file = Folder.at(temporary)
+                .write(
+                        form.path().replaceFirst(".*/", ""),
+                        form.text(rendering().settings()));
+        add("10.0.1.4");
+        assertThat(live().said(file))
+                .allMatch(line -> line.startsWith("ok "))
+                .anyMatch(line -> line.contains("waits for its first start"));
     }
 }

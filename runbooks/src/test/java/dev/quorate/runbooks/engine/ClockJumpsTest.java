@@ -107,7 +107,7 @@ final class ClockJumpsTest {
             room.clock.set(TEN_MINUTES);
             room.clock.advance(Duration.ofMinutes(5));
             approves(room, plan);
-            assertThat(room.awaits(RunState.EXPIRED).text()).contains("Nobody decided until 2026-11-22T02:26:");
+            assertThat(room.awaits(RunState.EXPIRED).text()).contains("not approved in time");
             assertThat(room.cluster.acts()).isEmpty();
         }
     }

@@ -2,12 +2,16 @@ package dev.quorate.runbooks.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What people say to the engine and what they hear: votes of all kinds, two plans for one cluster, questions.
 class EngineTest {
@@ -188,6 +192,22 @@ class EngineTest {
         try (var bot = broken(3)) {
             assertThat(bot.refusal("alice", "replace member node2 on prod-us"))
                     .contains("There is no cluster `prod-us` in this room.", "Here are prod-eu.");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "O=etcd, talosctl etcd remove-member",
+        "CN=etcd-server-ca@1700000000, kubectl delete node",
+        "CN=etcd-signer, OpenShift"
+    })
+    void the_members_of_a_distribution_are_left_alone(String authority, String ownWay) throws InterruptedException {
+        try (var bot = broken(3)) {
+            bot.manager = Distribution.signing(authority);
+            bot.dieAndReturn();
+            assertThat(bot.refusal("alice", ASK)).contains(ownWay);
+            assertThat(bot.refusal("alice", "remove member 10.0.1.2")).contains(ownWay);
+            assertThat(bot.reply("alice", "save snapshot")).isInstanceOf(Notice.CardShown.class);
         }
     }
 }

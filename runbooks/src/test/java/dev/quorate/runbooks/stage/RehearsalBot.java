@@ -4,12 +4,14 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
@@ -42,6 +44,9 @@ public final class RehearsalBot implements AutoCloseable {
     public final SimulatedCluster cluster;
     public final PortInterceptor interceptor;
     public final MemoryJournal journal;
+    /// Counts from the next start on.
+    public Optional<Distribution> manager = Optional.empty();
+
     public ScriptedChat chat = new ScriptedChat("console");
     private final SimulatedCluster.Size size;
     private Engine engine;
@@ -72,7 +77,7 @@ public final class RehearsalBot implements AutoCloseable {
         var destructive = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var disaster = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
         var made = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(List.of("console:ops")), interceptor, interceptor)),
+                List.of(new Engine.Watched(inventory(), interceptor, interceptor)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, on, Risk.DESTRUCTIVE, destructive, Risk.DISASTER, disaster)),
                 new Roster(Map.of(
@@ -236,5 +241,10 @@ public final class RehearsalBot implements AutoCloseable {
     @Override
     public void close() {
         engine.close();
+    }
+
+    private Inventory inventory() {
+        var own = cluster.inventory(List.of("console:ops"));
+        return new Inventory(own.name(), own.endpoints(), own.moreHosts(), own.rooms(), own.id(), manager);
     }
 }
