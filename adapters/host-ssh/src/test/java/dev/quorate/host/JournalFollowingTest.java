@@ -69,8 +69,8 @@ final class JournalFollowingTest {
             assertThat(take(3)).containsExactly("one", "two", "three");
         }
         assertThat(host.lines()).hasSize(2);
-        assertThat(host.lines().get(0)).matches("(?s).* 'etcd2.service' '' '[0-9]+' ''");
-        assertThat(host.lines().get(1)).matches("(?s).* 'etcd2.service' 's=a;i=2' '[0-9]+' '1795361828000000'");
+        assertThat(host.lines().get(0)).matches("(?s).* 'etcd2.service' '' '[0-9]+' '' ''");
+        assertThat(host.lines().get(1)).matches("(?s).* 'etcd2.service' 's=a;i=2' '[0-9]+' '1795361828000000' ''");
     }
 
     @Test

@@ -56,7 +56,7 @@ final class DiscordLabTest {
                 approvesOn(discord, ALICE, card);
                 Await.holds("the refusal", SOON, () -> discord.transcript(OPS).contains("whoever asks never approves"));
                 approvesOn(discord, BOB, card);
-                Await.holds("the vote", SOON, () -> discord.transcript(OPS).contains("bob approved"));
+                Await.holds("the vote", SOON, () -> discord.transcript(OPS).contains("approved by bob"));
                 discord.cutSockets();
                 isToldToItsEnd(discord, card);
             } finally {
@@ -182,9 +182,9 @@ final class DiscordLabTest {
         Await.holds("the picture on Discord", RUN, () -> discord.transcript(OPS).contains(".png"));
         Await.holds("the end on its card", RUN, () -> ended(discord.message(OPS, id)));
         assertThat(discord.transcript(OPS))
-                .containsSubsequence("Begun", "step 1 of", "Verified", "step 8 of", "step 14 of", "Done:")
-                .contains("bob approved", "-step-8-10.0.1.2.log")
-                .doesNotContain("alice approved");
+                .containsSubsequence("Running", "step 3 of", "step 10 of", "Done:")
+                .contains("approved by bob", "-step-8-10.0.1.2.log")
+                .doesNotContain("approved by alice");
     }
 
     private static boolean ended(Optional<ObjectNode> card) {
@@ -206,7 +206,7 @@ final class DiscordLabTest {
                 () -> slack.message(CHANNEL, card)
                         .filter(message -> !message.toString().contains("action_id"))
                         .isPresent());
-        assertThat(slack.transcript(CHANNEL, card)).contains("bob approved").doesNotContain("alice approved");
+        assertThat(slack.transcript(CHANNEL, card)).contains("approved by bob").doesNotContain("approved by alice");
     }
 
     private void isReplaced(String old) throws InterruptedException {

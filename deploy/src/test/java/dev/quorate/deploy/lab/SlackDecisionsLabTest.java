@@ -38,11 +38,11 @@ final class SlackDecisionsLabTest {
             room.reads(card, ".png]", SlackRoom.RUN);
             assertThat(room.thread(card))
                     .containsSubsequence(
-                            "bob approved",
+                            "approved by bob",
                             "Carol asked to stop",
                             "Stopped:",
                             "carol resumed it",
-                            "Verified: step 14 of");
+                            "Verified: step 10 of");
             assertThat(room.messagesWith(card, "Carol asked to stop")).isEqualTo(1);
             assertThat(room.messagesWith(card, "carol resumed it")).isEqualTo(1);
             assertThat(room.card(card)).contains("Done").doesNotContain("action_id");
@@ -77,7 +77,8 @@ final class SlackDecisionsLabTest {
             room.clicks(SlackRoom.ALICE, card, "abort");
             room.reads(card, "Failed:", SlackRoom.RUN);
             room.reads(card, ".png]", SlackRoom.RUN);
-            assertThat(room.thread(card)).containsSubsequence("Failed: step", "alice aborts", "back");
+            assertThat(room.thread(card))
+                    .containsSubsequence("Needs a person: step", "<@" + SlackRoom.BOB + ">", "alice aborts", "back");
             assertThat(room.card(card)).contains("Failed").doesNotContain("action_id");
             assertThat(room.slack().violations()).isEmpty();
         } finally {
@@ -102,7 +103,7 @@ final class SlackDecisionsLabTest {
             room.reads(card, "Done:", SlackRoom.RUN);
             room.reads(card, ".png]", SlackRoom.RUN);
             assertThat(room.thread(card))
-                    .containsSubsequence("Vote not counted, by bob", "bob approved", "carol approved", "Done:")
+                    .containsSubsequence("bob approved", "approved by bob, carol", "Done:")
                     .contains(why);
             assertThat(room.card(card)).contains("Done").doesNotContain("action_id");
             assertThat(room.slack().violations()).isEmpty();

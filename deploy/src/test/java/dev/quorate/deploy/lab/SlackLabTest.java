@@ -44,25 +44,16 @@ final class SlackLabTest {
         room.clicks(SlackRoom.CAROL, card, "approve");
         room.isTold(SlackRoom.CAROL, "guest");
         room.clicks(SlackRoom.BOB, card, "approve");
-        room.reads(card, "Vote counted: bob", SlackRoom.SOON);
+        room.reads(card, "approved by bob", SlackRoom.SOON);
         room.slack().cutSockets();
         room.reads(card, "Done:", SlackRoom.RUN);
         room.reads(card, ".png]", SlackRoom.RUN);
         assertThat(room.card(card)).contains("Done").doesNotContain("action_id");
         assertThat(room.thread(card))
-                .containsSubsequence(
-                        "bob approved",
-                        "Begun: step 1 of",
-                        "Verified: step 1 of",
-                        "Begun: step 8 of",
-                        "Verified: step 8 of",
-                        "Verified: step 14 of",
-                        "Done:")
+                .containsSubsequence("Running: approved by bob", "Verified: step 3 of", "Verified: step 10 of", "Done:")
                 .contains("-step-8-10.0.1.2.log]")
-                .doesNotContain("alice approved")
-                .containsOnlyOnce("Vote counted: bob approved")
-                .containsOnlyOnce("Vote not counted, by alice")
-                .containsOnlyOnce("Vote not counted, by carol");
+                .doesNotContain("approved by alice", "not counted")
+                .containsOnlyOnce("Running: approved by bob");
     }
 
     private void isFoundGood() throws InterruptedException {
