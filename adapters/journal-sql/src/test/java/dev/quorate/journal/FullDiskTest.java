@@ -46,7 +46,7 @@ final class FullDiskTest {
         try (var pool = SqliteFile.pool(SqliteFile.forWriting(file), false)) {
             var database = Jdbi.create(pool);
             var tables = new RunTables(database, new OutboxTables(database));
-            allowPages(pool, 30);
+            allowPages(pool, 60);
             assertThatThrownBy(() -> appendUntilFull(tables))
                     .satisfies(fault -> assertThat(SqlFault.of(file, (Exception) fault))
                             .hasMessage("the journal " + file + " cannot be written: the disk is full"));

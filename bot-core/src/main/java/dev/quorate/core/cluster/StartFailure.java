@@ -133,7 +133,7 @@ final class StartFailure {
     /// By systemd's own word for how it ended.
     private Optional<Diagnosis> ended() {
         var hasLog = host.facts().data().flatMap(HostView.DataDirectory::wal).isPresent();
-        return switch (symptoms.result()) {
+        return switch (lastResult()) {
             case "timeout" ->
                 hasQuorum && hasLog && symptoms.startSeconds() > 0 ? Optional.of(tooSlow()) : Optional.empty();
             case "oom-kill" ->
@@ -163,5 +163,17 @@ final class StartFailure {
 
     private Diagnosis because(String why, String cure) {
         return new Diagnosis("etcd does not start on " + host.address() + ": " + why, cure);
+    }
+
+    /// During the next attempt systemd says `success` again, and only the journal has the end of the one before.
+    private String lastResult() {
+        return symptoms.lastLines().reversed().stream()
+                .filter(_ -> symptoms.result().equals("success")
+                        && unit.restarts() > 0
+                        && unit.activeState().equals("activating"))
+                .filter(line -> line.startsWith(unit.name() + ": Failed with result '"))
+                .map(line -> line.split("'", -1)[1])
+                .findFirst()
+                .orElse(symptoms.result());
     }
 }

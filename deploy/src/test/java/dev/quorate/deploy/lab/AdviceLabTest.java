@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody does exactly what the bot prints, on hosts with a flaw and on hosts that the bot may not enter.
 @Tag("lab")
@@ -23,18 +20,18 @@ final class AdviceLabTest {
     private static final Pattern ADVICE = Pattern.compile(
             "(?:On 10\\.0\\.1\\.(\\d): |On (every) host: |, then )`([^`]+)`|(?:Ask me|Then ask) `([^`]+)`|Wait until");
 
-    @TempDir
-    private Path folder;
-
     @AfterAll
     static void shut() throws InterruptedException {
         Lab.shut();
     }
 
     @Test
-    void the_printed_commands_replace_a_member_of_kubeadm_and_recover_its_cluster() throws InterruptedException {
+    void the_printed_commands_replace_a_member_of_kubeadm_and_recover_its_cluster()
+            throws InterruptedException, IOException {
         boot("--flavor", "kubeadm", "--tls", "--suite", "trixie", "--etcd", "3.6.17");
-        try (var bot = LabBot.in(folder, Map.of("    ssh:", "    # ssh:"))) {
+        var config = Lab.STATE.resolve("quorate.yaml");
+        Files.writeString(config, Files.readString(config).replace("    ssh:", "    # ssh:"));
+        try (var bot = LabBot.ofTheLab()) {
             losesDisk(2);
             awaits(bot, "2 healthy");
             follows(bot, "replace member 10.0.1.2");
@@ -49,7 +46,7 @@ final class AdviceLabTest {
     @Test
     void the_first_node_of_kubeadm_which_lists_only_itself_joins_again() throws InterruptedException {
         boot("--flavor", "kubeadm", "--tls", "--suite", "trixie", "--etcd", "3.6.17");
-        try (var bot = LabBot.in(folder, Map.of())) {
+        try (var bot = LabBot.ofTheLab()) {
             losesDisk(1);
             Lab.on(
                     1,
@@ -68,7 +65,7 @@ final class AdviceLabTest {
         boot();
         dropIn("Environment=ETCD_DATA_DIR=/var/lib/etcd2/");
         Lab.on(1, "until etcdctl member remove $(etcdctl member list | grep 10.0.1.2 | cut -d, -f1); do sleep 1; done");
-        try (var bot = LabBot.in(folder, Map.of())) {
+        try (var bot = LabBot.ofTheLab()) {
             awaits(bot, "2 healthy");
             follows(bot, "replace member 10.0.1.2");
             isWhole(bot);
@@ -80,9 +77,10 @@ final class AdviceLabTest {
         boot();
         dropIn("TimeoutStartSec=3\nExecStartPre=/bin/sleep 6");
         Lab.on(2, "! sudo systemctl restart etcd2");
-        try (var bot = LabBot.in(folder, Map.of())) {
+        try (var bot = LabBot.ofTheLab()) {
             awaits(bot, "2 healthy");
-            assertThat(outcome(bot, "replace member 10.0.1.2").text()).contains("TimeoutStartSec");
+            assertThat(outcome(bot, "replace member 10.0.1.2").only("refusal").toString())
+                    .contains("TimeoutStartSec");
         }
     }
 
@@ -94,7 +92,7 @@ final class AdviceLabTest {
         for (var file : List.of("etc/ssl/etcd/etcd.pem", "etc/ssl/etcd/etcd.key")) {
             Files.write(Lab.file(2, file), Files.readAllBytes(Lab.file(3, file)));
         }
-        try (var bot = LabBot.in(folder, Map.of())) {
+        try (var bot = LabBot.ofTheLab()) {
             awaits(bot, "2 healthy");
             assertThat(outcome(bot, "replace member 10.0.1.2").only("refusal").toString())
                     .contains("/etc/ssl/etcd/etcd.pem", "10.0.1.2");

@@ -45,7 +45,7 @@ final class SlackDecisionsLabTest {
                             "Verified: step 10 of");
             assertThat(room.messagesWith(card, "Carol asked to stop")).isEqualTo(1);
             assertThat(room.messagesWith(card, "carol resumed it")).isEqualTo(1);
-            assertThat(room.card(card)).contains("Done").doesNotContain("action_id");
+            room.cardEnds(card, "Done");
             assertThat(room.slack().violations()).isEmpty();
         }
         assertThat(Etcd.isHealthy()).isTrue();
@@ -79,7 +79,7 @@ final class SlackDecisionsLabTest {
             room.reads(card, ".png]", SlackRoom.RUN);
             assertThat(room.thread(card))
                     .containsSubsequence("Needs a person: step", "<@" + SlackRoom.BOB + ">", "alice aborts", "back");
-            assertThat(room.card(card)).contains("Failed").doesNotContain("action_id");
+            room.cardEnds(card, "Failed");
             assertThat(room.slack().violations()).isEmpty();
         } finally {
             Lab.on(2, "sudo umount /var/lib/etcd2/member");
@@ -105,7 +105,7 @@ final class SlackDecisionsLabTest {
             assertThat(room.thread(card))
                     .containsSubsequence("bob approved", "approved by bob, carol", "Done:")
                     .contains(why);
-            assertThat(room.card(card)).contains("Done").doesNotContain("action_id");
+            room.cardEnds(card, "Done");
             assertThat(room.slack().violations()).isEmpty();
         }
         Await.holds("three healthy voters", SlackRoom.SOON, Etcd::isHealthy);

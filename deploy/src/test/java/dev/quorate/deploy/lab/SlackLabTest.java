@@ -48,7 +48,7 @@ final class SlackLabTest {
         room.slack().cutSockets();
         room.reads(card, "Done:", SlackRoom.RUN);
         room.reads(card, ".png]", SlackRoom.RUN);
-        assertThat(room.card(card)).contains("Done").doesNotContain("action_id");
+        room.cardEnds(card, "Done");
         assertThat(room.thread(card))
                 .containsSubsequence("Running: approved by bob", "Verified: step 3 of", "Verified: step 10 of", "Done:")
                 .contains("-step-8-10.0.1.2.log]")

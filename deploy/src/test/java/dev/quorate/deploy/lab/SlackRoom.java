@@ -147,4 +147,12 @@ final class SlackRoom implements AutoCloseable {
         Files.writeString(transcript, slack.transcript(ID) + "\n\nThe bot's own log:\n" + log + "\n");
         slack.close();
     }
+
+    /// Edits have their own pace, so a card may follow its thread.
+    void cardEnds(String card, String state) throws InterruptedException {
+        Await.holds(
+                "a card without buttons",
+                SOON,
+                () -> card(card).contains(state) && !card(card).contains("action_id"));
+    }
 }

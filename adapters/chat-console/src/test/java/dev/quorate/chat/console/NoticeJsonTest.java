@@ -42,8 +42,11 @@ final class NoticeJsonTest {
 
     @Test
     void every_kind_of_notice_has_a_golden_file() {
-        var shown = samples().values().stream().map(Notice::getClass).distinct().count();
-        assertThat(shown).isEqualTo(Notice.class.getPermittedSubclasses().length);
+        assertThat(Stream.of(Notice.class.getPermittedSubclasses())
+                        .filter(kind -> samples().values().stream().noneMatch(kind::isInstance))
+                        .map(Class::getSimpleName))
+                .as("those that are written as another kind")
+                .containsExactlyInAnyOrder("Offered", "AlreadyAsked");
     }
 
     private static Map<String, Notice> samples() {
@@ -96,5 +99,12 @@ final class NoticeJsonTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Test
+    void a_script_that_asks_twice_gets_the_plan_that_waits() throws IOException {
+        Notice shown = Samples.card(RunState.WAITING, "bob");
+        assertThat(json(new Notice.AlreadyAsked(((Notice.CardShown) shown).card())))
+                .isEqualTo(golden("plan"));
     }
 }

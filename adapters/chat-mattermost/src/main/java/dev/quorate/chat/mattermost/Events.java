@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /// it still has it.
 final class Events implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Events.class);
-    /// The server sends a ping each minute.
-    private static final Duration SILENCE = Duration.ofSeconds(100);
+    /// After so long a ping asks whether the connection still stands: not every end of one is reported.
+    private static final Duration SILENCE = Duration.ofSeconds(10);
     private static final int LONGEST = 4 << 20;
 
     private final Rest rest;
@@ -77,6 +77,10 @@ final class Events implements Runnable {
             state.accept(new ConnectionState.Ready("connected"));
             while (true) {
                 var frame = frames.whole.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
+                if (frame == null) {
+                    var _ = socket.sendPing(ByteBuffer.allocate(0));
+                    frame = frames.whole.poll(SILENCE.toSeconds(), TimeUnit.SECONDS);
+                }
                 if (frame == null || frame.isEmpty()) {
                     return frame == null ? "fell silent" : "was closed";
                 }
@@ -118,7 +122,7 @@ final class Events implements Runnable {
         }
 
         @Override
-        public @Nullable CompletionStage<?> onPing(WebSocket socket, ByteBuffer message) {
+        public @Nullable CompletionStage<?> onPong(WebSocket socket, ByteBuffer message) {
             whole.add(Optional.of("{}"));
             return null;
         }

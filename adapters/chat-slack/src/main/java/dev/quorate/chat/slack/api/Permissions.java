@@ -21,7 +21,6 @@ public final class Permissions {
             Map.entry("files.getUploadURLExternal", Set.of("files:write")),
             Map.entry("files.completeUploadExternal", Set.of("files:write")),
             Map.entry("slash commands", Set.of("commands")),
-            Map.entry("event app_home_opened", Set.of()),
             Map.entry("event app_mention", Set.of("app_mentions:read")),
             Map.entry("event message.channels", Set.of("channels:history")),
             Map.entry("event message.groups", Set.of("groups:history")),

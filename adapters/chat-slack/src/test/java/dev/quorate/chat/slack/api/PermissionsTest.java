@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +36,9 @@ final class PermissionsTest {
                 .flatMap(uses -> uses.stream())
                 .filter(use -> use.startsWith("event "))
                 .map(use -> use.substring("event ".length()))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        // It needs no scope.
+        heard.add("app_home_opened");
         assertThat(below("    bot_events:", "      - ")).containsExactlyInAnyOrderElementsOf(heard);
     }
 
