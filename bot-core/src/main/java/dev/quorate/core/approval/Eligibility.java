@@ -1,5 +1,6 @@
 package dev.quorate.core.approval;
 
+import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Refusal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -122,9 +123,9 @@ public final class Eligibility {
 
     /// Whether a vote on record is one that can have counted. One that is read back from a damaged record does not
     /// become a permit. What every version has counted is sound, so that a run that is half done goes on.
-    static boolean isSound(Request request, Vote.Yes vote) {
+    static boolean isSound(Request request, Digest digest, Vote.Yes vote) {
         var cluster = request.plan().ask().cluster();
-        return vote.digest().equals(request.plan().digest())
+        return vote.digest().equals(digest)
                 && !vote.person().equals(request.asker())
                 && vote.at().isBefore(request.expires())
                 && (!request.rule().typeClusterName()

@@ -43,10 +43,11 @@ public sealed interface Ruling {
         if (denial.isPresent()) {
             return new Denied(denial.get());
         }
+        var digest = request.plan().digest();
         var yes = votes.stream()
                 .filter(Vote.Yes.class::isInstance)
                 .map(Vote.Yes.class::cast)
-                .filter(vote -> Eligibility.isSound(request, vote))
+                .filter(vote -> Eligibility.isSound(request, digest, vote))
                 .toList();
         var people = yes.stream().map(Vote::person).collect(Collectors.toSet()).size();
         var missing = request.rule().approvals() - people;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// What systemd and the last lines of a unit's journal say of why it does not come up: only what a new member on that
 /// host would meet, too.
@@ -165,15 +166,14 @@ final class StartFailure {
         return new Diagnosis("etcd does not start on " + host.address() + ": " + why, cure);
     }
 
-    /// During the next attempt systemd says `success` again, and only the journal has the end of the one before.
+    /// During the next attempt, and after an `ExecStartPre=` that took too long, only the journal tells of the timeout.
     private String lastResult() {
-        return symptoms.lastLines().reversed().stream()
-                .filter(_ -> symptoms.result().equals("success")
-                        && unit.restarts() > 0
-                        && unit.activeState().equals("activating"))
-                .filter(line -> line.startsWith(unit.name() + ": Failed with result '"))
-                .map(line -> line.split("'", -1)[1])
-                .findFirst()
-                .orElse(symptoms.result());
+        var ends = symptoms.lastLines().stream()
+                .filter(line -> line.startsWith(unit.name() + ": ")
+                        && (line.contains("Failed with result") || line.contains(" timed out")))
+                .collect(Collectors.joining("\n"));
+        return ends.matches("(?s).*: start(-pre)? operation timed out[^\n]*(\n[^\n]*'timeout'\\.)?")
+                ? "timeout"
+                : symptoms.result();
     }
 }

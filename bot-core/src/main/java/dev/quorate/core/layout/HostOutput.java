@@ -56,10 +56,11 @@ public final class HostOutput {
                 .limit(MOST_ERRORS)
                 .forEach(alike ->
                         shown.add(gutter(alike.getFirst()).and(alike.size() > 1 ? " (and more like it)" : "")));
-        var others = some.stream()
-                .filter(line -> !isError(line) && !Remark.is(line))
+        var others = some.stream().filter(line -> !isError(line) && !Remark.is(line)).toList().reversed().stream()
+                .limit(TAIL)
                 .map(HostOutput::gutter)
-                .toList();
+                .toList()
+                .reversed();
         var hasErrors = some.stream().anyMatch(HostOutput::isError);
         shown.addAll(tail(others, TAIL, budget.output()));
         var heading = heading(about) + ": " + total + (total == 1 ? " line" : " lines") + ", whole in "
@@ -69,12 +70,12 @@ public final class HostOutput {
 
     /// By the levels of etcd's two log formats, and systemd's words for a failure.
     public static boolean isError(String line) {
-        return ERROR.matcher(line).find();
+        return ERROR.matcher(line).region(0, Math.min(LINE, line.length())).find();
     }
 
     /// The same for lines that differ in their numbers only.
     public static String kind(String line) {
-        return line.replaceAll("\\d+", "");
+        return Escaped.cut(line, LINE).replaceAll("\\d+", "");
     }
 
     /// What is missing must be seen, also where it stands among lines that are omitted.

@@ -52,9 +52,7 @@ final class AdviceLabTest {
                     1,
                     "sudo sed -i '/--initial-cluster=/s/,.*//' /etc/kubernetes/manifests/etcd.yaml && sudo systemctl"
                         + " start kubelet && until sudo test -d /var/lib/etcd/member/wal; do sleep 1; done; sleep 3");
-            for (var round = 0; round < 3 && bot.says("alice", "health").code() != 0; round++) {
-                follows(bot, "replace member 10.0.1.1");
-            }
+            follows(bot, "replace member 10.0.1.1");
             isWhole(bot);
         }
     }

@@ -20,7 +20,10 @@ public final class Plans {
     /// A plan for a cluster that can be seen clearly and has a quorum.
     public static Planned withQuorum(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
         return switch (seen.health()) {
-            case ClusterHealth.Blind(var reasons) -> Refusals.nothingFor(ask).blind(reasons);
+            case ClusterHealth.Blind(var reasons) ->
+                new LoneFounder(Refusals.nothingFor(ask), seen)
+                        .refusal()
+                        .orElseGet(() -> Refusals.nothingFor(ask).blind(reasons));
             case ClusterHealth.NoQuorum(var findings) ->
                 new MildCures(Refusals.nothingFor(ask), seen)
                         .withoutQuorum()

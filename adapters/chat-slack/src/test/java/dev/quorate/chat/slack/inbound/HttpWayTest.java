@@ -86,8 +86,7 @@ final class HttpWayTest {
                 throw new IllegalStateException("the store is away");
             }
         });
-        alice.commands(ROOM, "health");
-
+        alice.writesDirectly("health");
         Waiting.until("a second delivery", () -> !listener.heard().isEmpty());
         assertThat(listener.texts()).containsExactly("health");
     }

@@ -1,0 +1,55 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Refusal;
+import java.util.Optional;
+
+/// kubeadm's first node lists only itself. When it loses its data it founds an empty cluster beside the real one.
+record LoneFounder(Refusals refusals, ClusterState seen) {
+    /// Only where all others agree on their cluster, list that host, and have got further.
+    Optional<Refusal> refusal() {
+        return seen.answered().stream().filter(this::isOne).findFirst().flatMap(this::advice);
+    }
+
+    private boolean isOne(EndpointView.Answered lone) {
+        var others = seen.answered().stream()
+                .filter(view -> !view.status().clusterId().equals(lone.status().clusterId()))
+                .toList();
+        return lone.reading() instanceof EndpointView.Current(var revision, var members, _)
+                && members.size() == 1
+                && others.stream()
+                                .map(view -> view.status().clusterId())
+                                .distinct()
+                                .count()
+                        == 1
+                && others.stream()
+                        .allMatch(view -> view.reading() instanceof EndpointView.Current(var theirs, var listed, _)
+                                && theirs > revision
+                                && listed.stream()
+                                        .anyMatch(member ->
+                                                member.isAt(lone.endpoint().address())));
+    }
+
+    private Optional<Refusal> advice(EndpointView.Answered lone) {
+        var at = lone.endpoint().address();
+        return seen.hosts().stream()
+                .filter(host -> host.address().equals(at))
+                .filter(HostView.Reached.class::isInstance)
+                .map(HostView.Reached.class::cast)
+                .filter(host -> host.facts().data().isPresent())
+                .findFirst()
+                .flatMap(host -> host.unit()
+                        .map(unit -> refusals.no(
+                                at + " runs a cluster of its own, at revision "
+                                        + lone.status().revision()
+                                        + ". The others have a quorum, have got further, and miss it. A member that"
+                                        + " lists only itself does that when it loses its data.",
+                                "If somebody has restored a snapshot there on purpose, ask them first. What clients"
+                                        + " have written there will not be in the cluster. On "
+                                        + at + ": `" + unit.stopCommand() + "`, then `"
+                                        + new EtcdHost(host, unit).focus().moveAside(Stamp.suffix(seen))
+                                        + "`, which deletes nothing. Then ask `replace member " + at + "`.")));
+    }
+}
