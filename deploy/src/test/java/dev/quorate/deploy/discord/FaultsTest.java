@@ -120,7 +120,7 @@ final class FaultsTest {
     void the_story_passes_with_dropped_sockets_twenty_seconds_of_429_and_ten_minutes_of_outage()
             throws InterruptedException {
         var plan = trial.asked(DiscordPeople.ALICE, "busy", DiscordTrial.OPS);
-        trial.scene().cluster("busy").hold();
+        trial.scene().cluster("busy").holdAfterFirstChange();
         discord.cutSockets();
         discord.faults().only("POST channels/{channel}/messages");
         discord.faults().slowDown(1, 20);

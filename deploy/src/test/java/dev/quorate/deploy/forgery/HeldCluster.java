@@ -20,28 +20,29 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /// Both ports of a cluster whose acts can be held up, so that a run stands in the middle of a step while a test
 /// looks at what people say to it.
-public record HeldCluster(SimulatedCluster cluster, AtomicBoolean held) implements EtcdPort, HostPort {
+public record HeldCluster(SimulatedCluster cluster, AtomicInteger heldFrom) implements EtcdPort, HostPort {
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
     public HeldCluster(SimulatedCluster cluster) {
-        this(cluster, new AtomicBoolean());
+        this(cluster, new AtomicInteger(Integer.MAX_VALUE));
     }
 
     public void hold() {
-        held.set(true);
+        heldFrom.set(0);
     }
 
     public void release() {
-        held.set(false);
+        heldFrom.set(Integer.MAX_VALUE);
     }
 
     private void await() {
-        Waiting.until("the release of the cluster", LONGEST, () -> !held.get());
+        Waiting.until(
+                "the release of the cluster", LONGEST, () -> cluster.acts().size() < heldFrom.get());
     }
 
     @Override
@@ -89,5 +90,10 @@ public record HeldCluster(SimulatedCluster cluster, AtomicBoolean held) implemen
     @Override
     public Following follow(Address host, String unit, Consumer<String> line) {
         return cluster.follow(host, unit, line);
+    }
+
+    /// Before its first change a run ends as void if the chat cannot vouch for the approval.
+    public void holdAfterFirstChange() {
+        heldFrom.set(1);
     }
 }

@@ -20,6 +20,7 @@ final class SlackAndConsoleTest {
     @Test
     void asked_for_at_the_console_it_is_approved_by_a_click_in_slack() throws Exception {
         try (var stage = Stage.opened()) {
+            stage.scene().catchUp();
             stage.scene().says("alice", ASK);
             var plan = stage.awaitShown("alpha", Stage.OPS);
 
@@ -41,6 +42,7 @@ final class SlackAndConsoleTest {
     @Test
     void asked_for_in_slack_it_is_approved_at_the_console() throws Exception {
         try (var stage = Stage.opened()) {
+            stage.scene().catchUp();
             var plan = stage.asked(SlackPeople.ALICE, "alpha", Stage.OPS);
             assertThat(stage.scene().atTheConsole(RunState.WAITING)).hasSize(1);
 
@@ -56,6 +58,7 @@ final class SlackAndConsoleTest {
     @Test
     void the_console_is_told_why_slack_is_silent() throws Exception {
         try (var stage = Stage.opened()) {
+            stage.scene().catchUp();
             stage.revoke();
             stage.scene().says("alice", "status");
             stage.scene().awaitAtTheConsole("Nobody is heard in slack: Slack refused apps.connections.open");
@@ -68,7 +71,7 @@ final class SlackAndConsoleTest {
         Waiting.until(
                 "the last line",
                 A_RUN,
-                () -> stage.slack().transcript(Stage.OPS, plan.root()).contains("done: "));
+                () -> stage.slack().transcript(Stage.OPS, plan.root()).contains("Left to do"));
         var others = stage.slack().messages(Stage.OPS).stream()
                 .filter(message -> message.has("bot_id") || message.has("app_id"))
                 .filter(message -> !ts(message).equals(plan.card()))

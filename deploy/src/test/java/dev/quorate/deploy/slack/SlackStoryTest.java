@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.quorate.chat.slack.SlackChat;
 import dev.quorate.chat.slack.fake.FakeSlack;
 import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.ThreadPicture;
@@ -112,7 +115,7 @@ final class SlackStoryTest {
     void the_story_passes_with_dropped_sockets_twenty_seconds_of_429_and_ten_minutes_of_outage()
             throws InterruptedException {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
-        stage.scene().cluster("delta").hold();
+        stage.scene().cluster("delta").holdAfterFirstChange();
         slack.cutSockets();
         slack.faults().only("chat.postMessage");
         slack.faults().slowDown(1, 20);
@@ -153,5 +156,25 @@ final class SlackStoryTest {
         Waiting.until(
                 "everything told",
                 () -> stage.scene().store().outbox().waiting("slack", 0, 1).isEmpty());
+    }
+
+    @Test
+    void whoever_gave_a_command_that_could_not_be_kept_is_told() throws InterruptedException {
+        try (var other = FakeSlack.start(new WallClock());
+                var chat = new SlackChat(
+                        Stage.settings(other),
+                        new MemoryJournal().store(),
+                        _ -> List.of(),
+                        stage.scene().engine()::via,
+                        new WallClock())) {
+            other.channel(ROOM, bob.id());
+            chat.start(
+                    _ -> {
+                        throw new IllegalStateException("the disk is full");
+                    },
+                    Menus.NONE);
+            other.person(bob.id()).commands(ROOM, "stop").awaitAnswer();
+            Waiting.until("the word", () -> other.whispers(ROOM).toString().contains("I could not keep this"));
+        }
     }
 }

@@ -47,11 +47,9 @@ final class Stage implements Trial {
         List.of(OPS, LAB, SHARED, LOST, UNBOUND).forEach(channel -> slack.channel(channel, SlackPeople.ids()));
         wire = new SlackWire(slack);
         scene = new Scene(SlackPeople.roster(), bound());
-        var settings = new Settings(
-                slack.apiUrl(),
-                new Token(FakeSlack.BOT_TOKEN),
-                new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
-        chat = new SlackChat(settings, scene.store(), _ -> List.copyOf(called), scene.engine()::via, new WallClock());
+
+        chat = new SlackChat(
+                settings(slack), scene.store(), _ -> List.copyOf(called), scene.engine()::via, new WallClock());
         scene.connect(chat);
         chat.start(scene.engine(), Menus.of(scene.engine()));
         Waiting.until("a socket", () -> slack.openSockets() > 0);
@@ -212,5 +210,12 @@ final class Stage implements Trial {
         chat.close();
         scene.close();
         slack.close();
+    }
+
+    static Settings settings(FakeSlack slack) {
+        return new Settings(
+                slack.apiUrl(),
+                new Token(FakeSlack.BOT_TOKEN),
+                new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
     }
 }

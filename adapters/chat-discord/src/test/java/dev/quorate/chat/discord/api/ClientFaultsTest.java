@@ -71,7 +71,7 @@ final class ClientFaultsTest {
 
         assertThat(lines(card))
                 .isEqualTo(IntStream.rangeClosed(2, LETTERS)
-                        .mapToObj(letter -> "line " + letter + "\n-# no. " + letter)
+                        .mapToObj(letter -> KeyPrint.below("line " + letter, Key.of(letter)))
                         .toList());
         assertThat(discord.messages(ROOM))
                 .singleElement()
@@ -101,7 +101,8 @@ final class ClientFaultsTest {
 
         delivered(Optional.of(card), Texts.line("line 2"), late);
         delivered(Optional.of(card), Texts.line("line 3"), Key.of(3));
-        assertThat(lines(card)).containsExactly("line 2\n-# no. 2", "line 3\n-# no. 3");
+        assertThat(lines(card))
+                .containsExactly(KeyPrint.below("line 2", Key.of(2)), KeyPrint.below("line 3", Key.of(3)));
         assertThat(discord.violations()).isEmpty();
     }
 

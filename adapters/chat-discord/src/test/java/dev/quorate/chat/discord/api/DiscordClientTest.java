@@ -76,7 +76,8 @@ final class DiscordClientTest {
                         .path("auto_archive_duration")
                         .asInt())
                 .isEqualTo(1_440);
-        assertThat(words(card)).containsExactly("", "step 1\n-# no. 813", "step 2\n-# no. 814");
+        assertThat(words(card))
+                .containsExactly("", KeyPrint.below("step 1", Key.of(813)), KeyPrint.below("step 2", Key.of(814)));
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -114,7 +115,7 @@ final class DiscordClientTest {
         var calls = discord.calls();
         posted(Optional.of(card), Texts.line("step 3"));
         assertThat(discord.calls()).isEqualTo(calls + 1);
-        assertThat(words(ROOM)).endsWith("step 2\n-# no. 814", "step 3\n-# no. 815");
+        assertThat(words(ROOM)).endsWith(KeyPrint.below("step 2", Key.of(814)), KeyPrint.below("step 3", Key.of(815)));
     }
 
     @ParameterizedTest
@@ -126,7 +127,7 @@ final class DiscordClientTest {
         var card = posted(Optional.empty(), Texts.card("Running"));
         var line = posted(Optional.of(card), Texts.line("step 1"));
         assertThat(Spot.isId(line)).isTrue();
-        assertThat(words(ROOM)).endsWith("step 1\n-# no. 813");
+        assertThat(words(ROOM)).endsWith(KeyPrint.below("step 1", Key.of(813)));
         discord.stage().permit(ROOM, missing);
         var next = posted(Optional.empty(), Texts.card("Running"));
         assertThat(posted(Optional.of(next), Texts.line("step 1"))).startsWith(next + "/");
@@ -237,7 +238,7 @@ final class DiscordClientTest {
         var post = post(Optional.of(card), Texts.line("step 1"), Key.of(900));
         assertThat(chatClient.post(post)).isInstanceOf(Result.Unreached.class);
         assertThat(chatClient.post(post)).isInstanceOf(Result.Done.class);
-        assertThat(words(card)).endsWith("step 1\n-# no. 900");
+        assertThat(words(card)).endsWith(KeyPrint.below("step 1", Key.of(900)));
     }
 
     @Test
@@ -257,7 +258,7 @@ final class DiscordClientTest {
 
     @Test
     void only_what_we_said_ourselves_is_ours_however_much_was_said() {
-        discord.person(ANN).writes(ROOM, "me too\n-# no. 812");
+        discord.person(ANN).writes(ROOM, KeyPrint.below("me too", Key.of(812)));
         for (var n = 0; n < 230; n++) {
             discord.person(ANN).writes(ROOM, "noise " + n);
         }

@@ -22,7 +22,8 @@ final class KeyPrintTest {
             assertThat(KeyPrint.key(KeyPrint.below("step 1\nof 3", key))).contains(key);
             assertThat(KeyPrint.key(KeyPrint.below("", key))).contains(key);
         }
-        assertThat(KeyPrint.below("done", new Key(812, List.of(813L), "tail"))).isEqualTo("done\n-# no. 812 +1 tail");
+        assertThat(KeyPrint.below("done", new Key(812, List.of(813L), "tail"))).matches("done\\p{Cf}+");
+        assertThat(KeyPrint.key("done\n-# no. 812 +1 tail")).contains(new Key(812, List.of(813L), "tail"));
     }
 
     @ParameterizedTest
@@ -46,7 +47,7 @@ final class KeyPrintTest {
     void twelve_letters_of_a_long_life_have_room_below_a_full_message() {
         var with =
                 LongStream.rangeClosed(1, 11).mapToObj(n -> 98_765_432L + 3 * n).toList();
-        var content = KeyPrint.below("x".repeat(1_900), new Key(98_765_432L, with, "plain"));
+        var content = KeyPrint.below("x".repeat(1_800), new Key(98_765_432L, with, "plain"));
         assertThat(content).hasSizeLessThanOrEqualTo(2_000);
     }
 

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
@@ -54,7 +55,7 @@ final class RestTest {
                         done -> assertThat(done.body().path("id").asText()).isEqualTo("7"));
         server.verify(anyRequestedFor(anyUrl())
                 .withHeader("Authorization", equalTo("Bot " + SECRET))
-                .withHeader("User-Agent", equalTo("DiscordBot (quorate, 0.1)")));
+                .withHeader("User-Agent", WireMock.matching("DiscordBot \\(https://\\S+, \\S+\\)")));
     }
 
     @Test

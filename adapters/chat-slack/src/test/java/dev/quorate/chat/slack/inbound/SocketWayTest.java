@@ -278,8 +278,7 @@ final class SocketWayTest {
                 throw new IllegalStateException("the store is away");
             }
         });
-        alice.commands(ROOM, "health");
-
+        alice.writesDirectly("health");
         Waiting.until("a second delivery", () -> !listener.heard().isEmpty());
         assertThat(listener.texts()).containsExactly("health");
         assertThat(slack.violations()).singleElement().asString().contains("not acknowledged within 3 s");
