@@ -29,17 +29,19 @@ final class SetupTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "\ufeff[all]\r\n"
-                        + "n1 ansible_host=192.0.2.9 ip='10.0.1.1'\r\n"
-                        + "web\r\n"
-                        + "[plane]\r\n"
-                        + "n1 # first\r\n"
-                        + "db[01:03]:2222\r\n"
-                        + "[etcd:children]\r\n"
-                        + "plane\r\n"
-                        + "etcd\r\n"
-                        + "[etcd:vars]\r\n"
-                        + "a=b\r\n",
+                """
+                \ufeff[all]\r
+                n1 ansible_host=192.0.2.9 ip='10.0.1.1'\r
+                web\r
+                [plane]\r
+                n1 # first\r
+                db[01:03]:2222\r
+                [etcd:children]\r
+                plane\r
+                etcd\r
+                [etcd:vars]\r
+                a=b\r
+                """,
                 "all: {hosts: {web: , n1: {ansible_host: 10.0.1.1}}, children: {etcd_cluster: {hosts: {n1: , db01: }}}}"
             })
     void an_inventory_gives_the_hosts_of_etcd(String inventory) throws IOException, CannotSetUp {
