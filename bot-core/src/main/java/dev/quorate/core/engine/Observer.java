@@ -40,7 +40,12 @@ final class Observer {
     /// What `words` makes of one look at each of these clusters.
     static <T> List<T> lookAtAll(Collection<RunQueue> queues, Clock clock, Function<ClusterState, T> words)
             throws InterruptedException {
-        return Paced.each(queues, queue -> words.apply(new Observer(queue.cluster(), clock).look(List.of())));
+        return Paced.each(queues, queue -> {
+            var observer = new Observer(queue.cluster(), clock);
+            var seen = observer.look(List.of());
+            // Among many looks a single late answer may be our own delay, too.
+            return words.apply(queues.size() > 1 && late(seen) > 0 ? observer.look(List.of()) : seen);
+        });
     }
 
     ClusterState look(List<HostFocus> focus) throws InterruptedException {
@@ -53,12 +58,9 @@ final class Observer {
     /// A bot that has just started, or a busy one, can use up the deadline by itself. Nobody should read "without
     /// quorum" after one such look.
     private static boolean mayBeOurOwnDelay(ClusterState seen) {
-        var late = seen.endpoints().stream()
-                .filter(view ->
-                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
-                .count();
+
         return seen.health() instanceof ClusterHealth.NoQuorum
-                && 2 * late > seen.endpoints().size();
+                && 2 * late(seen) > seen.endpoints().size();
     }
 
     /// All endpoints and no host.
@@ -150,5 +152,12 @@ final class Observer {
             }
         }
         return seen;
+    }
+
+    private static long late(ClusterState seen) {
+        return seen.endpoints().stream()
+                .filter(view ->
+                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
+                .count();
     }
 }
