@@ -8,7 +8,7 @@ make_runtime() { # FOLDER
   local link=("$jdk/bin/jlink" --add-modules "$modules" --strip-java-debug-attributes --no-man-pages --no-header-files --output "$1")
   if [[ $arch != "$native" ]]; then
     fetch_debian_jdk
-    "${link[@]}" --module-path "$tools/jmods-$arch"
+    "${link[@]}" --module-path "$tools/jmods-$arch" --exclude-files='**.debuginfo'
   elif [[ -d $jdk/jmods ]]; then
     "${link[@]}"
   elif [[ $("$jdk/bin/jlink" --help) == *'run-time image enabled'* ]]; then

@@ -49,7 +49,7 @@ final class Threads {
     }
 
     static String channel(Place place) {
-        return place.room().substring(place.room().indexOf(':') + 1);
+        return place.channel();
     }
 
     static Optional<RunId> run(Notice notice) {

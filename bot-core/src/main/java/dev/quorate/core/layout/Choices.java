@@ -70,4 +70,19 @@ public final class Choices {
         var ends = plan.steps().stream().filter(Step::pointOfNoReturn).count();
         return "Risk: " + plan.risk().word() + ", " + plan.steps().size() + " steps, " + ends + " without a way back.";
     }
+
+    /// The same for a chat without buttons.
+    public static Line inWords(Card card) {
+        var plan = card.request().plan().digest().brief();
+        var words = switch (card.state()) {
+            case WAITING -> List.of(Ruling.approval(card.request(), card.votes()), "deny " + plan + " because ...");
+            case RUNNING -> List.of("stop " + plan);
+            case STOPPED -> List.of("resume " + plan, "abort " + plan);
+            case NEEDS_PERSON -> List.of("retry " + plan, "abort " + plan);
+            case PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID -> List.<String>of();
+        };
+        return words.isEmpty()
+                ? Line.of("")
+                : Line.bold("Reply with ").andMarked("`" + String.join("` or `", words) + "`");
+    }
 }

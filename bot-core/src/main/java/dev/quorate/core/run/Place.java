@@ -9,4 +9,9 @@ public record Place(String room, String thread) {
         var colon = room.indexOf(':');
         return colon < 0 ? room : room.substring(0, colon);
     }
+
+    /// `ops` of `console:ops`.
+    public String channel() {
+        return room.substring(room.indexOf(':') + 1);
+    }
 }

@@ -2,6 +2,7 @@ package dev.quorate.deploy.chats;
 
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -46,8 +47,8 @@ public interface ChatService {
             BiFunction<String, Request, List<String>> approvers,
             Function<Progress, Url> via,
             Clock clock) {
-        Function<Request, List<String>> approversIn(String chat) {
-            return request -> approvers.apply(chat, request);
+        RemoteChat.Needs of(String chat) {
+            return new RemoteChat.Needs(store, request -> approvers.apply(chat, request), via, clock);
         }
     }
 

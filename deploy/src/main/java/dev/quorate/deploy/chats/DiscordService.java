@@ -68,10 +68,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
         var discord = new DiscordChat(
                 new Settings(apiUrl, gatewayUrl, token.as(Token::new), guilds),
                 new DiscordChat.Commands(engine.offers(), engine::candidates),
-                ties.store(),
-                ties.approversIn(name()),
-                ties.via(),
-                ties.clock());
+                ties.of(name()));
         return new Connection("Discord", discord, discord::start, discord::close);
     }
 

@@ -47,7 +47,7 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
 
     @Override
     public Connection connect(Ties ties, Engine engine) throws IOException {
-        var chat = new MattermostChat(settings(), ties.store(), ties.approversIn(name()), ties.via(), ties.clock());
+        var chat = new MattermostChat(settings(), ties.of(name()));
         return new Connection(words(), chat, chat::start, chat::close);
     }
 

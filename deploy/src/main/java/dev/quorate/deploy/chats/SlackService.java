@@ -122,7 +122,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
                     case Socket _ -> new Settings.Mode.Socket(secret);
                     case Http http -> new Settings.Mode.Http(http.address(), secret);
                 });
-        return new SlackChat(settings, ties.store(), ties.approversIn(name()), ties.via(), ties.clock());
+        return new SlackChat(settings, ties.of(name()));
     }
 
     @Override

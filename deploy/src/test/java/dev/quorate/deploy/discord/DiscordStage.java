@@ -12,6 +12,7 @@ import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
@@ -67,10 +68,7 @@ final class DiscordStage implements AutoCloseable {
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.Commands(engine.offers(), engine::candidates),
-                store,
-                _ -> List.of(BOB),
-                engine::via,
-                new WallClock());
+                new RemoteChat.Needs(store, _ -> List.of(BOB), engine::via, new WallClock()));
         engine.connect(List.of(chat));
         engine.recover();
         chat.start(engine);

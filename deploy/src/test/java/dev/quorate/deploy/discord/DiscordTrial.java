@@ -9,6 +9,7 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Place;
 import dev.quorate.deploy.forgery.No;
@@ -87,10 +88,7 @@ final class DiscordTrial implements Trial {
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.Commands(scene.engine().offers(), scene.engine()::candidates),
-                scene.store(),
-                _ -> List.of(),
-                scene.engine()::via,
-                new WallClock());
+                new RemoteChat.Needs(scene.store(), _ -> List.of(), scene.engine()::via, new WallClock()));
     }
 
     private static Map<String, List<String>> bound() {

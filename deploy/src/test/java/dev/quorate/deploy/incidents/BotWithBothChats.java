@@ -10,6 +10,7 @@ import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
@@ -71,10 +72,7 @@ final class BotWithBothChats implements AutoCloseable {
                         new dev.quorate.chat.slack.api.Token(FakeSlack.BOT_TOKEN),
                         new dev.quorate.chat.slack.Settings.Mode.Socket(
                                 new dev.quorate.chat.slack.api.Token(FakeSlack.APP_TOKEN))),
-                store,
-                _ -> List.of(),
-                engine::via,
-                clock);
+                new RemoteChat.Needs(store, _ -> List.of(), engine::via, clock));
         discordChat = new DiscordChat(
                 new dev.quorate.chat.discord.Settings(
                         discord.apiUrl(),
@@ -82,10 +80,7 @@ final class BotWithBothChats implements AutoCloseable {
                         new dev.quorate.chat.discord.api.Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.Commands(engine.offers(), engine::candidates),
-                store,
-                _ -> List.of(),
-                engine::via,
-                clock);
+                new RemoteChat.Needs(store, _ -> List.of(), engine::via, clock));
         start();
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.chat.mattermost.MattermostChat;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.approval.Person;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.run.RunState;
@@ -34,10 +35,11 @@ class MattermostTest {
             Map.of("prod", List.of("mattermost:" + FakeMattermost.id("ops"))));
     private final MattermostChat chat = new MattermostChat(
             server.settings(FakeMattermost.TOKEN),
-            scene.store(),
-            _ -> List.of(FakeMattermost.id("gone"), FakeMattermost.id("bob")),
-            scene.engine()::via,
-            new WallClock());
+            new RemoteChat.Needs(
+                    scene.store(),
+                    _ -> List.of(FakeMattermost.id("gone"), FakeMattermost.id("bob")),
+                    scene.engine()::via,
+                    new WallClock()));
 
     MattermostTest() throws IOException, InterruptedException {
         scene.catchUp();

@@ -10,6 +10,7 @@ import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.forgery.OpenPlan;
@@ -163,10 +164,11 @@ final class SlackStoryTest {
         try (var other = FakeSlack.start(new WallClock());
                 var chat = new SlackChat(
                         Stage.settings(other),
-                        new MemoryJournal().store(),
-                        _ -> List.of(),
-                        stage.scene().engine()::via,
-                        new WallClock())) {
+                        new RemoteChat.Needs(
+                                new MemoryJournal().store(),
+                                _ -> List.of(),
+                                stage.scene().engine()::via,
+                                new WallClock()))) {
             other.channel(ROOM, bob.id());
             chat.start(
                     _ -> {

@@ -9,6 +9,7 @@ import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.run.Place;
 import dev.quorate.deploy.forgery.No;
 import dev.quorate.deploy.forgery.OpenPlan;
@@ -49,7 +50,8 @@ final class Stage implements Trial {
         scene = new Scene(SlackPeople.roster(), bound());
 
         chat = new SlackChat(
-                settings(slack), scene.store(), _ -> List.copyOf(called), scene.engine()::via, new WallClock());
+                settings(slack),
+                new RemoteChat.Needs(scene.store(), _ -> List.copyOf(called), scene.engine()::via, new WallClock()));
         scene.connect(chat);
         chat.start(scene.engine(), Menus.of(scene.engine()));
         Waiting.until("a socket", () -> slack.openSockets() > 0);

@@ -10,6 +10,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
@@ -68,7 +69,7 @@ final class StreamingBot {
                 clock));
         var settings = new Settings(
                 api, new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
-        slack = new SlackChat(settings, store, _ -> List.of(), engine::via, clock);
+        slack = new SlackChat(settings, new RemoteChat.Needs(store, _ -> List.of(), engine::via, clock));
         engine.connect(List.of(new ScriptedChat("console", "unix"), slack));
     }
 

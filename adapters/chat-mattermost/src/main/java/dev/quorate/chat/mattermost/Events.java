@@ -88,18 +88,20 @@ final class Events implements Runnable {
                 failures = 1;
                 socket.request(1);
             }
+        } catch (RuntimeException e) {
+            return "brought what I could not take (" + e + ")";
         } finally {
             socket.abort();
         }
     }
 
     private void heard(JsonNode self, JsonNode event) {
+        next = event.path("seq").asLong(next - 1) + 1;
         switch (event.path("event").asText()) {
             case "hello" -> connection = event.at("/data/connection_id").asText();
             case "posted" -> posts.posted(self, event.path("data"));
             default -> {}
         }
-        next = event.path("seq").asLong(next - 1) + 1;
     }
 
     /// Hands over one message at a time. An empty one is the end.

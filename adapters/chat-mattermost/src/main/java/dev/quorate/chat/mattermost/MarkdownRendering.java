@@ -1,9 +1,9 @@
 package dev.quorate.chat.mattermost;
 
-import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.delivery.SheetRendering;
 import dev.quorate.core.layout.Budget;
+import dev.quorate.core.layout.Choices;
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.PlanFacts;
@@ -27,7 +27,7 @@ final class MarkdownRendering extends SheetRendering<Message> {
 
     @Override
     public Message card(Card card) {
-        return card(card, Headline.of(card), next(card));
+        return card(card, Headline.of(card), Choices.inWords(card));
     }
 
     private static Message card(Card card, String title, Line next) {
@@ -59,20 +59,6 @@ final class MarkdownRendering extends SheetRendering<Message> {
     private static StepLines steps(Card card) {
         var room = LONGEST - 1_000 - head(card, Headline.of(card)).length();
         return StepLines.of(card, room, room, line -> markdown(line).length());
-    }
-
-    private static Line next(Card card) {
-        var plan = card.request().plan().digest().brief();
-        var words = switch (card.state()) {
-            case WAITING -> List.of(Ruling.approval(card.request(), card.votes()), "deny " + plan + " because ...");
-            case RUNNING -> List.of("stop " + plan);
-            case STOPPED -> List.of("resume " + plan, "abort " + plan);
-            case NEEDS_PERSON -> List.of("retry " + plan, "abort " + plan);
-            case PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID -> List.<String>of();
-        };
-        return words.isEmpty()
-                ? Line.of("")
-                : Line.bold("Reply with ").andMarked("`" + String.join("` or `", words) + "`");
     }
 
     @Override

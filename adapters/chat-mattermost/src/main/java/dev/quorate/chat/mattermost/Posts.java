@@ -2,7 +2,6 @@ package dev.quorate.chat.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.delivery.MessageIndex;
-import dev.quorate.core.delivery.PromptHandler;
 import dev.quorate.core.delivery.TypedText;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
@@ -10,12 +9,9 @@ import dev.quorate.core.port.People;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Which posts are said to the bot. An edit is never heard.
-record Posts(MessageHandler handler, MessageIndex index, MattermostClient client) {
-    private static final Logger LOG = LoggerFactory.getLogger(Posts.class);
+record Posts(MessageHandler handler, MessageIndex index) {
     /// A webhook posts with the id of the person who made it. Whoever knows its URL could approve in that name.
     private static final List<String> PROGRAMS = List.of("from_webhook", "from_bot", "from_oauth_app", "from_plugin");
 
@@ -36,22 +32,14 @@ record Posts(MessageHandler handler, MessageIndex index, MattermostClient client
                 ? Incoming.Manner.PRIVATE
                 : mention.find() ? Incoming.Manner.ADDRESSED : Incoming.Manner.OVERHEARD;
         var id = post.path("id").asText();
-        try {
-            if (manner != Incoming.Manner.OVERHEARD || (!root.isEmpty() && index.isOurs(channel, root))) {
-                handler.hear(new Incoming(
-                        new People.Account(MattermostDialect.CHAT, user),
-                        MattermostDialect.place(channel, user, id, root),
-                        TypedText.unquoted(mention.replaceFirst("").strip()),
-                        manner,
-                        Optional.of("msg/" + id)));
-            }
-        } catch (RuntimeException e) {
-            LOG.error("a post of Mattermost could not be kept", e);
-            client.ephemeral(
-                    channel,
-                    user,
-                    Optional.of(root.isEmpty() ? id : root),
-                    new Message(PromptHandler.NOT_KEPT, List.of()));
+
+        if (manner != Incoming.Manner.OVERHEARD || (!root.isEmpty() && index.isOurs(channel, root))) {
+            handler.hear(new Incoming(
+                    new People.Account(MattermostDialect.CHAT, user),
+                    MattermostDialect.place(channel, user, id, root),
+                    TypedText.unquoted(mention.replaceFirst("").strip()),
+                    manner,
+                    Optional.of("msg/" + id)));
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.chat.slack.inbound.Menus;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -36,8 +37,9 @@ final class HttpChatTest {
             slack.channel(CHANNEL, "U024BE7LH", "U024BE7LJ");
             var settings = new Settings(
                     slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), new Settings.Mode.Http(listen, new Token(SECRET)));
-            try (var chat =
-                    new SlackChat(settings, store, _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), clock)) {
+            try (var chat = new SlackChat(
+                    settings,
+                    new RemoteChat.Needs(store, _ -> List.of(), _ -> new Url("http", "10.0.1.1", 2379), clock))) {
                 chat.start(
                         said -> {
                             store.outbox().put(Instant.now(), List.of(answer(said)));

@@ -14,6 +14,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.delivery.Samples;
 import dev.quorate.core.notice.Telling;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -55,7 +56,8 @@ final class SlackChatTest {
                     new Token(FakeSlack.BOT_TOKEN),
                     new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
             var began = 0L;
-            try (var chat = new SlackChat(settings, store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock)) {
+            try (var chat = new SlackChat(
+                    settings, new RemoteChat.Needs(store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock))) {
                 chat.start(_ -> {}, Menus.NONE);
                 run(chat);
                 await();

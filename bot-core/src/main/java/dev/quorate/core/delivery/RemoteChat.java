@@ -1,0 +1,76 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.approval.Request;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.MessageHandler;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// A chat over a network: what waits for it is sent, and what it shows is looked at before a vote counts. An adapter
+/// adds the
+/// way in, and vouches for accounts.
+public abstract class RemoteChat<M> implements ChatPort.Mailed, AutoCloseable {
+    protected final Clock clock;
+    protected final MessageIndex index;
+    protected final PostedCards cards;
+    protected final Sending<M> sending;
+    private final PostedPlans plans;
+    private final Function<MessageHandler, PromptHandler<M>> prompt;
+
+    /// What a chat needs of the bot.
+    ///
+    /// - `approvers`: the ids in this chat of those who may approve what is asked for
+    /// - `via`: the endpoint that the listed commands of a run point at
+    public record Needs(
+            Store store, Function<Request, List<String>> approvers, Function<Progress, Url> via, Clock clock) {}
+
+    protected RemoteChat(ChatClient<M> client, Rendering<M> rendering, Dialect dialect, Needs bot) {
+        clock = bot.clock();
+        index = MessageIndex.in(bot.store().outbox(), dialect.chat());
+        sending = new Sending<>(client, bot.store(), rendering, bot.approvers(), dialect, clock);
+        plans = new PostedPlans(client, bot.store(), dialect, bot.via(), sending::collect, clock);
+        cards = new PostedCards(bot.store(), dialect, bot.via(), sending::collect, clock);
+        prompt = handler -> new PromptHandler<>(handler, client, rendering, dialect);
+    }
+
+    /// How the way from the chat to us is; empty before the start.
+    public abstract Optional<ConnectionState> reach();
+
+    protected final PromptHandler<M> prompt(MessageHandler handler) {
+        return prompt.apply(handler);
+    }
+
+    @Override
+    public final String chat() {
+        return cards.dialect().chat();
+    }
+
+    @Override
+    public final Optional<String> trouble() {
+        return reach().filter(now -> !(now instanceof ConnectionState.Ready)).map(ConnectionState::text);
+    }
+
+    @Override
+    public final boolean showsWhole(RunId run) {
+        return index.isShownWhole(run);
+    }
+
+    @Override
+    public final Optional<String> unread(RunId run) {
+        return plans.unread(run);
+    }
+
+    @Override
+    public final void collect() {
+        sending.collect();
+    }
+
+    @Override
+    public abstract void close();
+}
