@@ -9,6 +9,7 @@ import dev.quorate.core.port.People.Account;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,6 +90,9 @@ final class Post implements ChatPort.Mailed {
     /// Each place where the run is shown has a letter about each event, from the same write.
     static void told(Entry entry, Progress run, List<Outgoing> letters) {
         for (var place : run.places()) {
+            if (isKeptOut(entry.event(), place)) {
+                continue;
+            }
             if (letters.stream().noneMatch(letter -> letter.place().equals(place))) {
                 throw new Broken("nothing is told in " + place.room() + " of " + entry.event());
             }
@@ -128,5 +132,11 @@ final class Post implements ChatPort.Mailed {
     public Optional<Refusal> doubt(Account account, Place place) {
         world.process().breathe();
         return Optional.empty();
+    }
+
+    /// A refused voter is answered alone in their own chat.
+    private static boolean isKeptOut(RunEvent event, Place place) {
+        return event instanceof RunEvent.VoteRefused refused
+                && refused.account().startsWith(place.chat() + ":");
     }
 }

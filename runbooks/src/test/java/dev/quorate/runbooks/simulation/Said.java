@@ -25,6 +25,8 @@ final class Said {
     private final Map<Place, Incoming> taken = new HashMap<>();
     private final Set<Place> places = new HashSet<>();
     private final Map<Place, Integer> effects = new HashMap<>();
+    /// `PERSON VERB` of each vote and order on record: its line in the thread is the answer.
+    private final List<String> inThread = new ArrayList<>();
 
     Said(World world) {
         this.world = world;
@@ -85,6 +87,7 @@ final class Said {
 
     private void voted(Progress run, String account, Vote vote) {
         var word = vote instanceof Vote.Yes ? "approve " : "deny ";
+        inThread.add(vote.person() + " " + word.strip());
         if (!account.endsWith(":" + vote.person())) {
             throw new Broken("a vote from " + account + " counts as one of " + vote.person());
         }
@@ -111,6 +114,7 @@ final class Said {
     }
 
     private void ordered(Progress run, String person, String word) {
+        inThread.add(person + " " + word);
         var onRecord = world.runs().stream()
                 .flatMap(one -> world.memory.journal().entries(one.run()).stream())
                 .filter(entry -> switch (entry.event()) {
@@ -149,6 +153,8 @@ final class Said {
         taken.values().stream()
                 .filter(_ -> world.draw.isCrowded())
                 .filter(one -> !effects.containsKey(one.place()))
+                .filter(one ->
+                        !inThread.remove(one.account().id() + " " + one.text().split(" ", 2)[0]))
                 .findFirst()
                 .ifPresent(one -> {
                     throw new Broken("nothing came of what " + one.account() + " said, " + one.text());
