@@ -71,7 +71,7 @@ final class MisuseLabTest {
     @Test
     void an_option_that_is_none() throws InterruptedException {
         misused("--frobnicate does not belong here", "serve", "--frobnicate");
-        misused("chatt does not belong here", "chatt");
+        misused("chatt is not known, did you mean `chat`", "chatt");
     }
 
     private void wrong(Map<String, String> edits, String where, String what) throws InterruptedException {

@@ -104,9 +104,9 @@ final class Events implements Runnable {
         }
     }
 
-    /// Hands over one message at a time. An empty one is the end.
+    /// Hands over one message at a time. An empty one is the end, which may come while a message waits.
     private static final class Frames implements WebSocket.Listener {
-        private final BlockingQueue<Optional<String>> whole = new LinkedBlockingQueue<>();
+        private final BlockingQueue<Optional<String>> whole = new LinkedBlockingQueue<>(2);
         private final StringBuilder text = new StringBuilder();
 
         @Override
