@@ -88,9 +88,9 @@ final class BacklogReport<M> {
         var thread = now.thread().equals("-") ? Optional.<String>empty() : Optional.of(now.thread());
         return switch (sender.post(
                 thread, false, () -> rendering.words(words(now)), Key.of(now.entry(), "gap"), now.from())) {
-            case Go.Got<Stands> _ -> done();
-            case Go.NotYet<Stands>(var until) -> until;
-            case Go.Never<Stands>(var no) -> {
+            case Result.Done<Stands> _ -> done();
+            case Result.Later<Stands>(var pause) -> sender.after(pause);
+            case Result.Refused<Stands> no -> {
                 LOG.error("no report of what came late to {}: {}", sender.channel(), no.error());
                 yield done();
             }

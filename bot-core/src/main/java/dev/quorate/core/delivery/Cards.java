@@ -96,7 +96,7 @@ final class Cards<M> {
         var posted = sender.post(
                 inThread, inThread.isPresent(), () -> laidOut(card.newest), Key.of(card.first), card.written);
         return switch (posted) {
-            case Go.Got<Stands>(var stands) -> {
+            case Result.Done<Stands>(var stands) -> {
                 var memos = new HashMap<>(
                         threads.remember(card.newest, card.place, stands.id(), inThread.orElse(stands.id())));
                 memos.putAll(plans.onCard(card.newest, stands));
@@ -106,8 +106,8 @@ final class Cards<M> {
                 opened.run();
                 yield sender.now();
             }
-            case Go.NotYet<Stands>(var until) -> until;
-            case Go.Never<Stands>(var no) -> refused(card, no.error());
+            case Result.Later<Stands>(var pause) -> sender.after(pause);
+            case Result.Refused<Stands> no -> refused(card, no.error());
         };
     }
 
@@ -126,7 +126,7 @@ final class Cards<M> {
                         + card.newest.request().plan().digest().brief() + "` or `deny "
                         + card.newest.request().plan().digest().brief() + " because ...`."));
         return switch (sender.post(Optional.empty(), false, () -> words, Key.of(card.first, "plain"), card.written)) {
-            case Go.Got<Stands>(var stands) -> {
+            case Result.Done<Stands>(var stands) -> {
                 var memos = new HashMap<>(threads.remember(card.newest, card.place, stands.id(), stands.id()));
                 memos.putAll(WholePlans.withoutCard(card.newest));
                 threads.delivered(List.of(), memos);
@@ -135,8 +135,8 @@ final class Cards<M> {
                 opened.run();
                 yield sender.now();
             }
-            case Go.NotYet<Stands>(var until) -> until;
-            case Go.Never<Stands>(var no) ->
+            case Result.Later<Stands>(var pause) -> sender.after(pause);
+            case Result.Refused<Stands> no ->
                 anew(card, no).orElseGet(() -> {
                     threads.delivered(card.entries, Map.of());
                     return gone(card, opened);
@@ -184,17 +184,17 @@ final class Cards<M> {
         }
         return switch (sender.update(
                 stands.get(), () -> isRefused ? state(card.newest) : laidOut(card.newest), 0, card.written)) {
-            case Go.Got<String> _ -> {
+            case Result.Done<String> _ -> {
                 if (!isRefused) {
                     plans.stands(card.newest);
                 }
                 yield shown(card);
             }
-            case Go.NotYet<String>(var until) -> until;
-            case Go.Never<String>(var no)
+            case Result.Later<String>(var pause) -> sender.after(pause);
+            case Result.Refused<String> no
             when no.reach() == Result.Reach.UNCLEAR ->
                 isRefused ? anew(card, no).orElseGet(() -> shown(card)) : refused(card, no.error());
-            case Go.Never<String>(var no) -> {
+            case Result.Refused<String> no -> {
                 LOG.error(
                         "{} refused the edit of the card of {}: {}. {}",
                         chat,
@@ -213,7 +213,7 @@ final class Cards<M> {
         var root = threads.root(card.newest.run()).filter(at -> !before.equals(Optional.of(at)));
         var key = Key.of(card.entries.getFirst(), "again");
         return switch (sender.post(root, root.isPresent(), () -> laidOut(card.newest), key, card.written)) {
-            case Go.Got<Stands>(var stands) -> {
+            case Result.Done<Stands>(var stands) -> {
                 var memos =
                         new HashMap<>(threads.remember(card.newest, card.place, stands.id(), root.orElse(stands.id())));
                 memos.putAll(plans.onCard(card.newest, stands));
@@ -221,8 +221,8 @@ final class Cards<M> {
                 card.isShown = !stands.wasFound();
                 yield sender.now();
             }
-            case Go.NotYet<Stands>(var until) -> until;
-            case Go.Never<Stands>(var no) -> {
+            case Result.Later<Stands>(var pause) -> sender.after(pause);
+            case Result.Refused<Stands> no -> {
                 LOG.error("no card of {} stands in {}: {}", card.newest.run(), chat, no.error());
                 yield shown(card);
             }

@@ -73,14 +73,14 @@ final class Lines<M> {
         var message = refused.map(why -> plain(entry, why))
                 .orElseGet(() -> rendered(entry).message());
         return switch (sender.ephemeral(asked.user(), asked.cardIn(), message, entry.at())) {
-            case Go.Got<Boolean> _ -> done(List.of(entry), Optional.empty(), settled);
-            case Go.NotYet<Boolean>(var until) -> until;
-            case Go.Never<Boolean>(var no)
+            case Result.Done<Boolean> _ -> done(List.of(entry), Optional.empty(), settled);
+            case Result.Later<Boolean>(var pause) -> sender.after(pause);
+            case Result.Refused<Boolean> no
             when no.reach() == Result.Reach.UNCLEAR && refused.isEmpty() -> {
                 refused = Optional.of(no);
                 yield sender.now();
             }
-            case Go.Never<Boolean>(var no) -> {
+            case Result.Refused<Boolean> no -> {
                 LOG.error(
                         "letter {} is set aside, nobody was told it: {}. {}",
                         entry.number(),
@@ -129,17 +129,17 @@ final class Lines<M> {
                 ? Together.of(first, one -> shared(one, thread), rendering::joined, message)
                 : Together.alone(entry, message);
         return switch (sender.post(thread, false, together::message, together.key(), entry.at())) {
-            case Go.Got<Stands>(var stands) -> {
+            case Result.Done<Stands>(var stands) -> {
                 standing = Optional.of(stands);
                 yield Optional.empty();
             }
-            case Go.NotYet<Stands>(var until) -> Optional.of(until);
-            case Go.Never<Stands> _
+            case Result.Later<Stands>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Refused<Stands> _
             when !together.key().with().isEmpty() -> {
                 goesAlone = true;
                 yield Optional.of(sender.now());
             }
-            case Go.Never<Stands>(var no) -> {
+            case Result.Refused<Stands> no -> {
                 LOG.error("{} refused letter {}: {}. {}", chat, entry.number(), no.error(), no.whatToDo());
                 refused = Optional.of(no);
                 yield Optional.of(sender.now());
@@ -164,9 +164,9 @@ final class Lines<M> {
         var upload =
                 new Upload(sender.channel(), root, file.fileName(), file.title() + " (" + entry.number() + ")", "", "");
         return switch (sender.upload(upload, Body.of(file.text()), Key.of(entry.number(), "file"), entry.at())) {
-            case Go.Got<String> _ -> Optional.empty();
-            case Go.NotYet<String>(var until) -> Optional.of(until);
-            case Go.Never<String>(var no) -> {
+            case Result.Done<String> _ -> Optional.empty();
+            case Result.Later<String>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Refused<String> no -> {
                 LOG.error("{} refused file {} of letter {}: {}", chat, file.fileName(), entry.number(), no.error());
                 yield Optional.empty();
             }
@@ -181,9 +181,9 @@ final class Lines<M> {
         var plain = plain(entry, why);
         var key = Key.of(entry.number(), "plain");
         return switch (sender.post(isThreadGone ? Optional.empty() : thread, false, () -> plain, key, entry.at())) {
-            case Go.Got<Stands> _ -> Optional.empty();
-            case Go.NotYet<Stands>(var until) -> Optional.of(until);
-            case Go.Never<Stands>(var no) -> {
+            case Result.Done<Stands> _ -> Optional.empty();
+            case Result.Later<Stands>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Refused<Stands> no -> {
                 var until = sender.mayPass(no, entry.at());
                 if (until.isPresent()) {
                     refused = Optional.empty();

@@ -67,11 +67,11 @@ final class LiveLog<M> {
                 : begun(log, sender.post(thread, false, () -> message, Key.of(log.first(), "tail"), log.begun()));
     }
 
-    private Instant edited(HostLog log, Go<String> go) {
-        return switch (go) {
-            case Go.Got<String> _ -> shown(log);
-            case Go.NotYet<String>(var until) -> until;
-            case Go.Never<String>(var no) -> {
+    private Instant edited(HostLog log, Result.Certain<String> result) {
+        return switch (result) {
+            case Result.Done<String> _ -> shown(log);
+            case Result.Later<String>(var pause) -> sender.after(pause);
+            case Result.Refused<String> no -> {
                 LOG.error("the journal of {} is not watched any more: {}", log.name(), no.error());
                 threads.delivered(List.of(), Map.of("tail/" + log.name(), ""));
                 log.isFinished = true;
@@ -80,14 +80,14 @@ final class LiveLog<M> {
         };
     }
 
-    private Instant begun(HostLog log, Go<Stands> go) {
-        return switch (go) {
-            case Go.Got<Stands>(var stands) -> {
+    private Instant begun(HostLog log, Result.Certain<Stands> result) {
+        return switch (result) {
+            case Result.Done<Stands>(var stands) -> {
                 threads.delivered(List.of(), Map.of("tail/" + log.name(), threads.memo(stands.id())));
                 yield stands.wasFound() ? sender.now() : shown(log);
             }
-            case Go.NotYet<Stands>(var until) -> until;
-            case Go.Never<Stands>(var no) -> {
+            case Result.Later<Stands>(var pause) -> sender.after(pause);
+            case Result.Refused<Stands> no -> {
                 LOG.error("the journal of {} is not watched: {}", log.name(), no.error());
                 log.isFinished = true;
                 yield sender.now();

@@ -179,12 +179,12 @@ final class LogFiles<M> {
                 () -> message,
                 key,
                 file.first().begun())) {
-            case Go.Got<Stands> _ -> {
+            case Result.Done<Stands> _ -> {
                 threads.delivered(List.of(), Map.of(memo, value));
                 yield Optional.of(sender.now());
             }
-            case Go.NotYet<Stands>(var until) -> Optional.of(until);
-            case Go.Never<Stands>(var no) -> {
+            case Result.Later<Stands>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Refused<Stands> no -> {
                 LOG.error("the late journals of {} are a file alone: {}", file.run(), no.error());
                 threads.delivered(List.of(), Map.of(memo, value));
                 yield Optional.of(sender.now());
@@ -208,9 +208,9 @@ final class LogFiles<M> {
                 "");
         return switch (sender.upload(
                 upload, file.body(), Key.of(first, "log"), file.first().begun())) {
-            case Go.Got<String> _ -> delivered(file, done);
-            case Go.NotYet<String>(var until) -> until;
-            case Go.Never<String>(var no) -> {
+            case Result.Done<String> _ -> delivered(file, done);
+            case Result.Later<String>(var pause) -> sender.after(pause);
+            case Result.Refused<String> no -> {
                 LOG.error(
                         "{} refused the file {}: {}. Its lines are in the record.",
                         context.dialect().name(),

@@ -100,12 +100,12 @@ final class Mentions<M> {
             return Optional.empty();
         }
         return switch (sender.post(threads.root(card.run()), false, message, key, written)) {
-            case Go.Got<Stands>(var stands) -> {
+            case Result.Done<Stands>(var stands) -> {
                 threads.delivered(List.of(), Map.of(memo, threads.memo(stands.id())));
                 yield Optional.empty();
             }
-            case Go.NotYet<Stands>(var until) -> Optional.of(until);
-            case Go.Never<Stands>(var no) -> {
+            case Result.Later<Stands>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Refused<Stands> no -> {
                 var until = sender.mayPass(no, written);
                 if (until.isEmpty()) {
                     LOG.error("nobody was called for {}: {}", card.run(), no.error());

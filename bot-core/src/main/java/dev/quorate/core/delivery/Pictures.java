@@ -67,9 +67,9 @@ final class Pictures<M> {
                 "");
         var key = Key.of(0, "picture " + run);
         return switch (sender.upload(upload, Body.of(picture.png()), key, ended)) {
-            case Go.Got<String> _ -> done(run, "posted");
-            case Go.NotYet<String>(var until) -> until;
-            case Go.Never<String>(var no) -> {
+            case Result.Done<String> _ -> done(run, "posted");
+            case Result.Later<String>(var pause) -> sender.after(pause);
+            case Result.Refused<String> no -> {
                 LOG.error("{} refused the picture of {}: {}", chat, run, no.error());
                 yield done(run, "refused");
             }

@@ -5,16 +5,19 @@ import java.util.function.Function;
 
 /// How a call to a chat ended. A failure to answer is a value too: what follows differs for each.
 public sealed interface Result<T> {
-    record Done<T>(T value) implements Result<T> {}
+    /// An outcome that says what to do next: go on, wait, or give up. `Sender` turns the other two into one of these.
+    sealed interface Certain<T> extends Result<T> {}
 
-    /// Too fast: nothing happened, and nothing will before this time is over.
-    record Later<T>(Duration retryAfter) implements Result<T> {}
+    record Done<T>(T value) implements Certain<T> {}
+
+    /// Not now. Try again when this time is over.
+    record Later<T>(Duration retryAfter) implements Certain<T> {}
 
     /// The chat could not be reached: nothing happened.
     record Unreached<T>(String why) implements Result<T> {}
 
     /// It said no, and will again.
-    record Refused<T>(String error, String whatToDo, Reach reach) implements Result<T> {}
+    record Refused<T>(String error, String whatToDo, Reach reach) implements Certain<T> {}
 
     /// The call was on its way when it broke off: it happened, or it did not.
     record Unknown<T>(String why) implements Result<T> {}

@@ -1,6 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.delivery.ChatClient.Ours;
+import dev.quorate.core.delivery.Result.Certain;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +51,10 @@ final class Sender<M> {
         return steady.now();
     }
 
+    Instant after(Duration pause) {
+        return now().plus(pause);
+    }
+
     /// The time of day, for what is compared with times that were written down.
     Instant wall() {
         return clock.now();
@@ -69,14 +74,14 @@ final class Sender<M> {
 
     /// - `message`: laid out when it may go only, for most turns end in waiting
     /// - `written`: when the outbox entry was, that it is for
-    Go<Stands> post(Optional<String> thread, boolean broadcast, Supplier<M> message, Key key, Instant written) {
+    Certain<Stands> post(Optional<String> thread, boolean broadcast, Supplier<M> message, Key key, Instant written) {
         var already = recentlySent.find(key);
         if (already.isPresent()) {
-            return new Go.Got<>(already.get());
+            return new Result.Done<>(already.get());
         }
         var free = posts.freeAt(now());
         if (free.isAfter(now())) {
-            return new Go.NotYet<>(free);
+            return notBefore(free);
         }
         var since = unconfirmed.since(key, written);
         if (since.isPresent()) {
@@ -85,12 +90,12 @@ final class Sender<M> {
                     since.get(),
                     written,
                     ours -> ours.key().filter(key::isSameMessage).isPresent());
-            if (!(looked instanceof Go.Got<Optional<Ours>>(var found))) {
+            if (!(looked instanceof Result.Done<Optional<Ours>>(var found))) {
                 return passed(looked);
             }
             unconfirmed.settle(key);
             if (found.isPresent()) {
-                return new Go.Got<>(
+                return new Result.Done<>(
                         new Stands(found.get().id(), found.get().key().orElse(key), true));
             }
         }
@@ -99,52 +104,48 @@ final class Sender<M> {
         return posted(outcome, key, written);
     }
 
-    private Go<Stands> posted(Result<String> outcome, Key key, Instant written) {
+    private Certain<Stands> posted(Result<String> outcome, Key key, Instant written) {
         switch (outcome) {
-            case Result.Done<String> _ -> unconfirmed.settle(key);
+            case Result.Done<String>(var id) -> {
+                unconfirmed.settle(key);
+                recentlySent.stands(id, key);
+            }
             case Result.Unknown<String> _ -> unconfirmed.brokeOff(key, wall());
             case Result.Later<String> _, Result.Unreached<String> _, Result.Refused<String> _ -> {}
         }
-        return switch (judged(outcome, posts, written)) {
-            case Go.Got<String>(var ts) -> {
-                recentlySent.stands(ts, key);
-                yield new Go.Got<>(new Stands(ts, key, false));
-            }
-            case Go.NotYet<String>(var until) -> new Go.NotYet<>(until);
-            case Go.Never<String>(var no) -> new Go.Never<>(no);
-        };
+        return judged(outcome.map(id -> new Stands(id, key, false)), posts, written);
     }
 
     /// An edit is the whole message anew: made twice, it is made once.
-    Go<String> update(String id, Supplier<M> message, int reserve, Instant written) {
+    Certain<String> update(String id, Supplier<M> message, int reserve, Instant written) {
         var pace = dialect.isOld(id, wall()) ? limits.oldUpdates() : limits.updates();
         if (!pace.take(now(), reserve)) {
-            return new Go.NotYet<>(pace.freeAt(now(), reserve));
+            return notBefore(pace.freeAt(now(), reserve));
         }
         var edited = judged(api.update(channel, id, message.get()), pace, written);
-        if (edited instanceof Go.Never<String>(var no) && no.reach() != Result.Reach.UNCLEAR) {
+        if (edited instanceof Result.Refused<String> no && no.reach() != Result.Reach.UNCLEAR) {
             recentlySent.isGone(id);
         }
         return edited;
     }
 
     /// Chats keep these nowhere, so one that broke off may be shown a second time, to the same one person.
-    Go<Boolean> ephemeral(String user, Optional<String> thread, M message, Instant written) {
+    Certain<Boolean> ephemeral(String user, Optional<String> thread, M message, Instant written) {
         if (!posts.take(now())) {
-            return new Go.NotYet<>(posts.freeAt(now()));
+            return notBefore(posts.freeAt(now()));
         }
         return judged(api.ephemeral(channel, user, thread, message), posts, written);
     }
 
     /// The file's title must be its own in its thread: by that it is known again.
-    Go<String> upload(ChatClient.Upload file, Body body, Key key, Instant written) {
+    Certain<String> upload(ChatClient.Upload file, Body body, Key key, Instant written) {
         var already = recentlySent.find(key);
         if (already.isPresent()) {
-            return new Go.Got<>(already.get().id());
+            return new Result.Done<>(already.get().id());
         }
         var free = later(posts.freeAt(now()), limits.uploads().freeAt(now()));
         if (free.isAfter(now())) {
-            return new Go.NotYet<>(free);
+            return notBefore(free);
         }
         var since = unconfirmed.since(key, written);
         if (since.isPresent()) {
@@ -153,16 +154,16 @@ final class Sender<M> {
                     since.get(),
                     written,
                     ours -> ours.fileTitles().contains(file.title()));
-            if (!(looked instanceof Go.Got<Optional<Ours>>(var found))) {
+            if (!(looked instanceof Result.Done<Optional<Ours>>(var found))) {
                 return passed(looked);
             }
             unconfirmed.settle(key);
             if (found.isPresent()) {
-                return new Go.Got<>(found.get().id());
+                return new Result.Done<>(found.get().id());
             }
         }
         if (!limits.uploads().take(now())) {
-            return new Go.NotYet<>(limits.uploads().freeAt(now()));
+            return notBefore(limits.uploads().freeAt(now()));
         }
         posts.take(now());
         var outcome = api.upload(file, body);
@@ -172,55 +173,57 @@ final class Sender<M> {
             unconfirmed.settle(key);
         }
         var uploaded = judged(outcome, limits.uploads(), written);
-        if (uploaded instanceof Go.Got<String>(var id)) {
+        if (uploaded instanceof Result.Done<String>(var id)) {
             recentlySent.stands(id, key);
         }
         return uploaded;
     }
 
     /// The first of our messages there that is wanted; empty where there is none, or where nothing may be read.
-    Go<Optional<Ours>> find(Optional<String> thread, Instant written, Predicate<Ours> wanted) {
+    Certain<Optional<Ours>> find(Optional<String> thread, Instant written, Predicate<Ours> wanted) {
         return look(thread, UnconfirmedPosts.earliest(written), written, wanted);
     }
 
     /// Where nothing may be read, telling twice is better than not at all.
-    private Go<Optional<Ours>> look(Optional<String> thread, Instant since, Instant written, Predicate<Ours> wanted) {
+    private Certain<Optional<Ours>> look(
+            Optional<String> thread, Instant since, Instant written, Predicate<Ours> wanted) {
         if (!limits.looks().take(now())) {
-            return new Go.NotYet<>(limits.looks().freeAt(now()));
+            return notBefore(limits.looks().freeAt(now()));
         }
         return switch (judged(api.readBack(channel, thread, since), limits.looks(), written)) {
-            case Go.Got<List<Ours>>(var there) ->
-                new Go.Got<>(there.stream().filter(wanted).findFirst());
-            case Go.NotYet<List<Ours>>(var until) -> new Go.NotYet<>(until);
-            case Go.Never<List<Ours>> _ -> new Go.Got<>(Optional.empty());
+            case Result.Done<List<Ours>>(var there) ->
+                new Result.Done<>(there.stream().filter(wanted).findFirst());
+            case Result.Later<List<Ours>>(var pause) -> new Result.Later<>(pause);
+            case Result.Refused<List<Ours>> _ -> new Result.Done<>(Optional.empty());
         };
     }
 
-    private <T> Go<T> judged(Result<T> outcome, Pace pace, Instant written) {
+    private <T> Certain<T> judged(Result<T> outcome, Pace pace, Instant written) {
         var now = now();
         return switch (outcome) {
             case Result.Done<T>(var value) -> {
                 reach.answered(wall());
-                yield new Go.Got<>(value);
+                yield new Result.Done<>(value);
             }
             case Result.Later<T>(var pause) -> {
                 reach.answered(wall());
                 pace.hold(now.plus(pause));
-                yield new Go.NotYet<>(now.plus(pause));
+                yield new Result.Later<>(pause);
             }
-            case Result.Unreached<T>(var why) -> new Go.NotYet<>(reach.failed(now, wall(), why));
-            case Result.Unknown<T>(var why) -> new Go.NotYet<>(reach.failed(now, wall(), why));
+            case Result.Unreached<T>(var why) -> notBefore(reach.failed(now, wall(), why));
+            case Result.Unknown<T>(var why) -> notBefore(reach.failed(now, wall(), why));
             case Result.Refused<T> no -> refused(no, written);
         };
     }
 
-    private <T> Go<T> refused(Result.Refused<T> no, Instant written) {
+    private <T> Certain<T> refused(Result.Refused<T> no, Instant written) {
         var now = now();
         reach.answered(wall());
         return switch (no.reach()) {
-            case ACCOUNT -> new Go.NotYet<>(reach.refused(now, no));
-            case CHANNEL -> shutOut(no, written).<Go<T>>map(Go.NotYet::new).orElseGet(() -> new Go.Never<>(no));
-            case MESSAGE, UNCLEAR, THREAD -> new Go.Never<>(no);
+            case ACCOUNT -> notBefore(reach.refused(now, no));
+            case CHANNEL ->
+                shutOut(no, written).<Certain<T>>map(this::notBefore).orElse(no);
+            case MESSAGE, UNCLEAR, THREAD -> no;
         };
     }
 
@@ -235,12 +238,16 @@ final class Sender<M> {
         return wall().isBefore(written.plus(SHUT_OUT)) ? Optional.of(reach.refused(now(), no)) : Optional.empty();
     }
 
-    private static <T> Go<T> passed(Go<Optional<Ours>> looked) {
+    private static <T> Certain<T> passed(Certain<Optional<Ours>> looked) {
         return switch (looked) {
-            case Go.Got<Optional<Ours>> _ -> throw new IllegalStateException("it was found out");
-            case Go.NotYet<Optional<Ours>>(var until) -> new Go.NotYet<>(until);
-            case Go.Never<Optional<Ours>>(var no) -> new Go.Never<>(no);
+            case Result.Done<Optional<Ours>> _ -> throw new IllegalStateException("it was found out");
+            case Result.Later<Optional<Ours>>(var pause) -> new Result.Later<>(pause);
+            case Result.Refused<Optional<Ours>> no -> new Result.Refused<>(no.error(), no.whatToDo(), no.reach());
         };
+    }
+
+    private <T> Certain<T> notBefore(Instant time) {
+        return new Result.Later<>(Duration.between(now(), time));
     }
 
     private static Instant later(Instant one, Instant other) {

@@ -115,13 +115,13 @@ final class WholePlans<M> {
                 "",
                 "All of plan " + brief(card) + ", which its card cannot show. Read it before you approve.");
         return switch (sender.upload(file, Body.of(document.text()), Key.of(entry, "whole"), written)) {
-            case Go.Got<String> _ -> {
+            case Result.Done<String> _ -> {
                 remember(card.run(), new ShownAt.Sent(entry));
                 awaited.put(card.run(), sender.now());
                 yield Optional.of(sender.now());
             }
-            case Go.NotYet<String>(var until) -> Optional.of(until);
-            case Go.Never<String>(var no) -> Optional.of(isRefused(card, no));
+            case Result.Later<String>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Refused<String> no -> Optional.of(isRefused(card, no));
         };
     }
 
@@ -155,13 +155,13 @@ final class WholePlans<M> {
                 card.request().posted(),
                 ours -> ours.fileTitles().contains(title));
         return switch (found) {
-            case Go.Got<Optional<Ours>>(var file)
+            case Result.Done<Optional<Ours>>(var file)
             when file.isPresent() -> {
                 isThere(card.run(), List.of(file.get().id()));
                 yield Optional.empty();
             }
-            case Go.NotYet<Optional<Ours>>(var until) -> Optional.of(until);
-            case Go.Got<Optional<Ours>> _, Go.Never<Optional<Ours>> _ -> {
+            case Result.Later<Optional<Ours>>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Done<Optional<Ours>> _, Result.Refused<Optional<Ours>> _ -> {
                 var since = awaited.computeIfAbsent(card.run(), _ -> sender.now());
                 if (sender.now().isBefore(since.plus(TO_APPEAR))) {
                     yield Optional.of(sender.now().plus(BETWEEN_LOOKS));
@@ -186,7 +186,7 @@ final class WholePlans<M> {
         var words = rendering.words(parts.get(standing.size()));
         var key = Key.of(entry, "whole " + (standing.size() + 1));
         return switch (sender.post(threads.root(card.run()), false, () -> words, key, written)) {
-            case Go.Got<Stands>(var stands) -> {
+            case Result.Done<Stands>(var stands) -> {
                 var ids =
                         Stream.concat(standing.stream(), Stream.of(stands.id())).toList();
                 pages.put(card.run(), ids);
@@ -196,8 +196,8 @@ final class WholePlans<M> {
                 isThere(card.run(), ids);
                 yield Optional.empty();
             }
-            case Go.NotYet<Stands>(var until) -> Optional.of(until);
-            case Go.Never<Stands>(var no) -> {
+            case Result.Later<Stands>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Refused<Stands> no -> {
                 pages.remove(card.run());
                 yield Optional.of(isRefused(card, no));
             }
@@ -215,12 +215,12 @@ final class WholePlans<M> {
                 + " example.");
         return switch (sender.post(
                 threads.root(card.run()), false, () -> words, Key.of(entry, "unreadable"), written)) {
-            case Go.Got<Stands>(var stands) -> {
+            case Result.Done<Stands>(var stands) -> {
                 threads.delivered(List.of(), Map.of(memo, threads.memo(stands.id())));
                 yield settled(card);
             }
-            case Go.NotYet<Stands>(var until) -> Optional.of(until);
-            case Go.Never<Stands>(var no) -> settled(card).or(() -> sender.mayPass(no, written));
+            case Result.Later<Stands>(var pause) -> Optional.of(sender.after(pause));
+            case Result.Refused<Stands> no -> settled(card).or(() -> sender.mayPass(no, written));
         };
     }
 
