@@ -2,16 +2,7 @@ package dev.quorate.journal;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Outbox;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.RunEvent;
-import dev.quorate.core.run.RunId;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
@@ -19,7 +10,7 @@ import org.jdbi.v3.core.Jdbi;
 /// The journal in a database of PostgreSQL, which several bots share. The one that leads writes; each of its writes
 /// names its epoch in the same transaction. A leader that gets no answer to a question or a write leads no more:
 /// nobody knows then what became of it, and the next leader looks.
-public final class PostgresqlJournal implements SqlJournal {
+public final class PostgresqlJournal extends SqlJournal {
     private final PostgresqlAddress address;
     private final HikariDataSource pool;
     private final Jdbi database;
@@ -74,68 +65,8 @@ public final class PostgresqlJournal implements SqlJournal {
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
-        return tables.append(run, after, at, event, letters);
-    }
-
-    @Override
-    public List<Entry> entries(RunId run) {
-        return tables.entries(run);
-    }
-
-    @Override
-    public List<RunId> runs() {
-        return tables.runs();
-    }
-
-    @Override
-    public List<RunId> runs(ClusterName cluster) {
-        return tables.runs(cluster);
-    }
-
-    @Override
-    public List<RunId> open() {
-        return tables.open();
-    }
-
-    @Override
-    public Outbox outbox() {
-        return tables.outbox();
-    }
-
-    @Override
-    public Inbox inbox() {
-        return tables.inbox();
-    }
-
-    @Override
-    public Verification verify(Optional<Checkpoint> witness) {
-        return tables.verify(witness);
-    }
-
-    @Override
-    public List<String> forgedDeliveries() {
-        return tables.forgedDeliveries();
-    }
-
-    @Override
-    public Optional<String> forgedEvent() {
-        return tables.forgedEvent();
-    }
-
-    @Override
-    public List<RunId> planned(String digest) {
-        return tables.planned(digest);
-    }
-
-    @Override
-    public List<RunHeading> headings() {
-        return tables.headings();
-    }
-
-    @Override
-    public List<Sealed> sealed(RunId run) {
-        return tables.sealed(run);
+    RecordTables tables() {
+        return tables;
     }
 
     private Door door() {

@@ -1,47 +1,94 @@
 package dev.quorate.journal;
 
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Inbox;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Checkpoint;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /// The journal in a database, with the outbox and the inbox beside it.
 ///
 /// Every refusal is a JournalException whose text is one sentence for a person; its cause is for the log.
-public sealed interface SqlJournal extends Journal, AutoCloseable permits SqliteJournal, PostgresqlJournal {
-    Outbox outbox();
+public abstract sealed class SqlJournal implements Journal, AutoCloseable permits SqliteJournal, PostgresqlJournal {
+    abstract RecordTables tables();
 
-    Inbox inbox();
+    @Override
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
+        return tables().append(run, after, at, event, letters);
+    }
+
+    @Override
+    public List<Entry> entries(RunId run) {
+        return tables().entries(run);
+    }
+
+    @Override
+    public List<RunId> runs() {
+        return tables().runs();
+    }
+
+    @Override
+    public List<RunId> runs(ClusterName cluster) {
+        return tables().runs(cluster);
+    }
+
+    @Override
+    public List<RunId> open() {
+        return tables().open();
+    }
+
+    public Outbox outbox() {
+        return tables().outbox();
+    }
+
+    public Inbox inbox() {
+        return tables().inbox();
+    }
 
     /// All three, on the same database; of a disk only what this machine can tell of it.
-    default Store store() {
+    public Store store() {
         return new Store(this, outbox(), inbox());
     }
 
     /// Holds the whole record against its hashes, and against a checkpoint that was kept elsewhere.
-    Verification verify(Optional<Checkpoint> witness);
+    public Verification verify(Optional<Checkpoint> witness) {
+        return tables().verify(witness);
+    }
 
     /// What claims to have been said in a chat and was not kept by a bot, one sentence each, since the last time. It
     /// counts as nobody's. For whoever leads.
-    List<String> forgedDeliveries();
+    public List<String> forgedDeliveries() {
+        return tables().forgedDeliveries();
+    }
 
     /// The first event written since the last time that no bot wrote, in a sentence. It counts for nothing, and nothing
     /// can be written after it.
-    Optional<String> forgedEvent();
+    public Optional<String> forgedEvent() {
+        return tables().forgedEvent();
+    }
 
     /// The runs whose plan's digest begins with this, newest first; also those that cannot be read.
-    List<RunId> planned(String digest);
+    public List<RunId> planned(String digest) {
+        return tables().planned(digest);
+    }
 
     /// Of all runs, newest first.
-    List<RunHeading> headings();
+    public List<RunHeading> headings() {
+        return tables().headings();
+    }
 
     /// The events of a run as they are stored.
-    List<Sealed> sealed(RunId run);
+    public List<Sealed> sealed(RunId run) {
+        return tables().sealed(run);
+    }
 
     @Override
-    void close();
+    public abstract void close();
 }

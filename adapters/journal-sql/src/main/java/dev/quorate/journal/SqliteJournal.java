@@ -1,19 +1,10 @@
 package dev.quorate.journal;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.port.Inbox;
-import dev.quorate.core.port.Outbox;
 import dev.quorate.core.port.Store;
-import dev.quorate.core.run.Checkpoint;
-import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.RunEvent;
-import dev.quorate.core.run.RunId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,7 +13,7 @@ import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
 
 /// The journal in one file of SQLite. One process writes the file; others may read it meanwhile.
-public final class SqliteJournal implements SqlJournal {
+public final class SqliteJournal extends SqlJournal {
     private final Path file;
     private final HikariDataSource pool;
     private final Optional<SoleWriter> right;
@@ -99,73 +90,8 @@ public final class SqliteJournal implements SqlJournal {
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
-        return tables.append(run, after, at, event, letters);
-    }
-
-    @Override
-    public List<Entry> entries(RunId run) {
-        return tables.entries(run);
-    }
-
-    @Override
-    public List<RunId> runs() {
-        return tables.runs();
-    }
-
-    @Override
-    public List<RunId> runs(ClusterName cluster) {
-        return tables.runs(cluster);
-    }
-
-    @Override
-    public List<RunId> open() {
-        return tables.open();
-    }
-
-    @Override
     public Store store() {
         return new Store(this, outbox(), inbox(), new StateDisk(StateFiles.directory(file)));
-    }
-
-    @Override
-    public Outbox outbox() {
-        return tables.outbox();
-    }
-
-    @Override
-    public Inbox inbox() {
-        return tables.inbox();
-    }
-
-    @Override
-    public Verification verify(Optional<Checkpoint> witness) {
-        return tables.verify(witness);
-    }
-
-    @Override
-    public List<String> forgedDeliveries() {
-        return tables.forgedDeliveries();
-    }
-
-    @Override
-    public Optional<String> forgedEvent() {
-        return tables.forgedEvent();
-    }
-
-    @Override
-    public List<RunId> planned(String digest) {
-        return tables.planned(digest);
-    }
-
-    @Override
-    public List<RunHeading> headings() {
-        return tables.headings();
-    }
-
-    @Override
-    public List<Sealed> sealed(RunId run) {
-        return tables.sealed(run);
     }
 
     /// Returns when the disk did not take a write: the reason. Nothing is written any more, for only somebody who
@@ -190,6 +116,11 @@ public final class SqliteJournal implements SqlJournal {
             }
             throw e;
         }
+    }
+
+    @Override
+    RecordTables tables() {
+        return tables;
     }
 
     private Door door() {

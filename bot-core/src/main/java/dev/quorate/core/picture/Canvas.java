@@ -62,10 +62,6 @@ final class Canvas {
         return text.isEmpty() ? 0 : text.length() * (Glyphs.WIDTH + 1) * scale - scale;
     }
 
-    static int textHeight(int scale) {
-        return Glyphs.HEIGHT * scale;
-    }
-
     private void glyph(int x, int y, char character, int scale, int gray) {
         for (var row = 0; row < Glyphs.HEIGHT; row++) {
             for (var column = 0; column < Glyphs.WIDTH; column++) {

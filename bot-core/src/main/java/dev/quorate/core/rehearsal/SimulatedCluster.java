@@ -137,10 +137,6 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         befall(Fault.UNREACHABLE, number);
     }
 
-    public void fillDisk(int number) {
-        befall(Fault.FILL_DISK, number);
-    }
-
     /// The host restarts: what was in /run is gone, and the unit starts as its remaining files say.
     public void reboot(int number) {
         befall(Fault.REBOOT, number);

@@ -91,11 +91,6 @@ public record Spot(String channel, Kind kind, String at, String user) {
         return channel.startsWith("D");
     }
 
-    /// Whether this is a ts of Slack: seconds and a fraction, as text, `1712345678.000100`.
-    public static boolean isTs(String text) {
-        return TS.matcher(text).matches();
-    }
-
     private static Optional<Spot> checked(String channel, Kind kind, String at, String user) {
         try {
             return Optional.of(new Spot(channel, kind, at, user));
