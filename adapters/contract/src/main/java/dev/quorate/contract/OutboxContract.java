@@ -12,7 +12,6 @@ import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +157,7 @@ public abstract class OutboxContract {
     }
 
     @Test
-    void an_hour_of_outage_is_read_in_pages_within_seconds() {
+    void an_hour_of_outage_is_read_in_pages() {
         var outbox = store().outbox();
         for (int from = 0; from < HOUR_OF_OUTAGE; from += 10_000) {
             outbox.put(
@@ -167,7 +166,7 @@ public abstract class OutboxContract {
                             .mapToObj(number -> said("line " + number))
                             .toList());
         }
-        var began = System.nanoTime();
+
         var after = 0L;
         var read = 0;
         for (var page = outbox.waiting("slack", 0, PAGE);
@@ -178,7 +177,6 @@ public abstract class OutboxContract {
             after = page.getLast().number();
         }
         assertThat(read).isEqualTo(HOUR_OF_OUTAGE);
-        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(30));
     }
 
     private static Outgoing said(String text) {

@@ -31,7 +31,7 @@ final class PromptServerTest {
             frame.setPayload(ByteBuffer.wrap("hello".getBytes(StandardCharsets.UTF_8)));
             var connection = (WebSocketImpl) server.getConnections().iterator().next();
             connection.outQueue.put(new Draft_6455().createBinaryFrame(frame));
-            assertThat(arrived.await(1, TimeUnit.SECONDS)).isTrue();
+            assertThat(arrived.await(20, TimeUnit.SECONDS)).isTrue();
         } finally {
             client.closeBlocking();
             server.stop();

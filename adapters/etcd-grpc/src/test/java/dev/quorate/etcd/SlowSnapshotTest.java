@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,9 +97,10 @@ final class SlowSnapshotTest {
 
     @Test
     void a_snapshot_that_nobody_wants_any_more_ends_at_once() {
-        var start = System.nanoTime();
-        assertThat(save("unwanted.db", bytes -> bytes < MIB)).isInstanceOf(Outcome.NotNow.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(STILL.multipliedBy(2));
+        var arrived = new AtomicLong();
+        assertThat(save("unwanted.db", bytes -> arrived.accumulateAndGet(bytes, Math::max) < MIB))
+                .isInstanceOf(Outcome.NotNow.class);
+        assertThat(arrived).hasValueLessThan((long) KEYS * MIB);
         assertThat(etcd.snapshots()).noneMatch(snapshot -> snapshot.path().endsWith("unwanted.db"));
     }
 

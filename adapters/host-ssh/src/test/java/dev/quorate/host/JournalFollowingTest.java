@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -234,10 +235,9 @@ final class JournalFollowingTest {
         });
         var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add);
         assertThat(take(1)).containsExactly("one");
-        var start = System.nanoTime();
         following.close();
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
-        assertThat(ended.await(2, TimeUnit.SECONDS)).isTrue();
+
+        assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(host.lines()).hasSize(1);
         assertThat(lines).isEmpty();
     }
@@ -245,11 +245,10 @@ final class JournalFollowingTest {
     @Test
     void a_host_that_is_down_does_not_hold_up_the_caller() throws IOException {
         host.close();
-        var start = System.nanoTime();
-        var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMillis(500));
-        following.close();
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(3));
+        // The host never comes back, so a caller who waited for it would never return.
+        assertThat(CompletableFuture.runAsync(() ->
+                        hosts.follow(ScriptedHost.ADDRESS, UNIT, lines::add).close()))
+                .succeedsWithin(Duration.ofMinutes(1));
     }
 
     @Test

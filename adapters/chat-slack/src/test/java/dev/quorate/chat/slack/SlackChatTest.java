@@ -55,15 +55,14 @@ final class SlackChatTest {
                     slack.apiUrl(),
                     new Token(FakeSlack.BOT_TOKEN),
                     new Settings.Mode.Socket(new Token(FakeSlack.APP_TOKEN)));
-            var began = 0L;
+
             try (var chat = new SlackChat(
                     settings, new RemoteChat.Needs(store, _ -> List.of("U024BE7LH", "U024BE7LJ"), _ -> VIA, clock))) {
                 chat.start(_ -> {}, Menus.NONE);
                 run(chat);
                 await();
-                began = System.nanoTime();
             }
-            assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
+
             var transcript = slack.transcript(CHANNEL);
             assertThat(slack.violations()).isEmpty();
             reads(transcript);

@@ -6,7 +6,6 @@ import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -31,13 +30,12 @@ final class TokensTest {
     @Test
     void an_answer_that_is_faster_than_the_acknowledgement_waits_for_it() throws InterruptedException {
         tokens.expect(SPOT);
-        var asking = new CountDownLatch(1);
+
         var found = new AtomicReference<Optional<Tokens.Pass>>(Optional.empty());
-        var answer = Thread.ofVirtual().start(() -> {
-            asking.countDown();
-            found.set(tokens.newest("11", "33"));
-        });
-        asking.await();
+        var answer = Thread.ofVirtual().start(() -> found.set(tokens.newest("11", "33")));
+        while (answer.isAlive() && answer.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
         tokens.keep(SPOT, "app", "token");
         tokens.settle(SPOT);
         answer.join();
@@ -45,11 +43,13 @@ final class TokensTest {
     }
 
     @Test
-    void nobody_waits_for_an_acknowledgement_that_failed() {
+    void nobody_waits_for_an_acknowledgement_that_failed() throws InterruptedException {
         tokens.expect(SPOT);
         tokens.settle(SPOT);
-        var since = System.nanoTime();
+        var asking = Thread.ofPlatform().start(() -> tokens.newest("11", "33"));
+        while (!asking.join(Duration.ofMillis(1))) {
+            assertThat(asking.getState()).isNotEqualTo(Thread.State.TIMED_WAITING);
+        }
         assertThat(tokens.newest("11", "33")).isEmpty();
-        assertThat(Duration.ofNanos(System.nanoTime() - since)).isLessThan(Duration.ofSeconds(2));
     }
 }
