@@ -52,6 +52,7 @@
     -->
     <!-- Processes that run the tests of a module, each a class at a time. -->
     <test.forks>1</test.forks>
+    <test.compilers>1</test.compilers>
     <test.groups/>
     <test.excludedGroups>lab,flavors,crash,long</test.excludedGroups>
     <!--
@@ -530,8 +531,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- The other collector's threads take a fifth of the processors' time from the tests. -->
-            <argLine>-XX:+UseSerialGC ${test.jvm.args}</argLine>
+            <!-- The default collector's threads and the second compiler take the processors from tests that end within minutes. -->
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!-- Every class is looked at, whatever its name: with the default patterns a test with an unusual name never ran. -->
             <includes>
@@ -695,6 +696,7 @@
       <id>long</id>
       <properties>
         <test.groups>long</test.groups>
+        <test.compilers>4</test.compilers>
         <test.excludedGroups/>
         <test.mustExist>false</test.mustExist>
       </properties>

@@ -134,7 +134,7 @@
   </dependencies>
 
   <properties>
-    <!-- The last module to be built, when nothing else runs any more. Tests on the lab come one after the other. -->
+    <!-- The last module to be built, when nothing else runs any more. Tests that share a lab come one after the other. -->
     <test.forks>2</test.forks>
     <test.jvm.args>--enable-native-access=ALL-UNNAMED ${format.jvm.args}</test.jvm.args>
   </properties>
