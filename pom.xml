@@ -40,6 +40,10 @@
 
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <!-- One argument on one line: javac hands the whole of it to the plug-in. -->
+    <lint.main>-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</lint.main>
+    <!-- Tests pass null on purpose and are named in sentences_with_underscores. -->
+    <lint.test>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:MemberName:OFF</lint.test>
 
     <!-- SQLite loads a native library; without the flag Java 25 warns today and a later Java will refuse. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED</test.jvm.args>
@@ -509,8 +513,7 @@
               <id>default-compile</id>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <!-- One argument on one line: javac hands the whole of it to the plug-in. -->
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                  <arg>${lint.main}</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -518,8 +521,7 @@
               <id>default-testCompile</id>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <!-- Tests pass null on purpose and are named in sentences_with_underscores. -->
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:MemberName:OFF</arg>
+                  <arg>${lint.test}</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -626,6 +628,15 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- `deploy/test quick`. Error Prone and NullAway take most of the compiler's time; every other build runs them. -->
+      <id>quick</id>
+      <properties>
+        <lint.main>-proc:none</lint.main>
+        <lint.test>-proc:none</lint.test>
+        <test.excludedGroups>lab,flavors,long,crash,slow</test.excludedGroups>
+      </properties>
+    </profile>
     <profile>
       <!--
         What deploy/format runs, on this POM alone (-N): the formatter straight from its source on the Java 25 that the

@@ -33,6 +33,7 @@ final class FreshMachineTest {
         program("deploy/quorate", SERVES);
         program("bin/shellcheck", "exit 0");
         program("bin/go", "exit 0");
+        program("bin/jq", "exit 0");
         program("bin/gofmt", "exit 0");
         Files.createDirectories(temporary.resolve("deploy/large.d/load"));
         program("bin/id", "echo 0");
@@ -85,7 +86,21 @@ final class FreshMachineTest {
         assertThat(ended.code()).isZero();
         assertThat(ended.said())
                 .contains("LEFT OUT", "mvn -Plong ", "-Dtest.groups=patient ")
-                .endsWith("\n7 passed, 0 failed\n");
+                .endsWith("\n6 passed, 0 failed\n");
+    }
+
+    @Test
+    void a_story_that_fails_beside_others_fails_the_test_command() throws IOException, InterruptedException {
+        program("deploy/etcd-binary", "echo /bin/true");
+        program("deploy/demo", "exit 0");
+        program("deploy/lab", "[ \"$3\" != bash ] || { shift 2; exec \"$@\"; }");
+        program("deploy/proof", "echo round $2; [ $2 != 2 ]");
+        program("deploy/first-run", "echo installed");
+        var ended = run("test");
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.said())
+                .contains("round 1\nround 2\nround 3\nround 4\ninstalled\n")
+                .endsWith("\n5 passed, 1 failed\n");
     }
 
     @Test

@@ -20,10 +20,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A bot that cannot begin its turn must not keep the others from theirs.
+@Tag("slow")
 final class LeadershipLoopTest {
     @TempDir
     Path folder;

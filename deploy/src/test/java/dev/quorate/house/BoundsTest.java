@@ -11,10 +11,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nothing that others can fill faster than we empty it is without an end, and nothing that they wrote is read by a
 /// regular expression where secrets are looked for.
+@Tag("slow")
 final class BoundsTest {
     /// What hands things from one thread to another and has no end of its own.
     private static final Set<String> ENDLESS = Set.of(

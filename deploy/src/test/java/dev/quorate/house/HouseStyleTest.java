@@ -14,9 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Habits of the house that a compiler does not check.
+@Tag("slow")
 final class HouseStyleTest {
     /// Names that say nothing, as words of a camel-case name: found in `DeskImpl`, not in `Implied`.
     private static final Pattern EMPTY_WORD =

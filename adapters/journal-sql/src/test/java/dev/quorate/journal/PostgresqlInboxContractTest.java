@@ -4,10 +4,12 @@ import dev.quorate.contract.InboxContract;
 import dev.quorate.core.port.Inbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The promises of every Inbox, kept by PostgreSQL.
 @ExtendWith(Postgres.Shared.class)
+@Tag("slow")
 final class PostgresqlInboxContractTest extends InboxContract {
     private LoneBot bot;
 

@@ -23,11 +23,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What a bot that stands by may write: what arrived, once, and words for a chat; nothing of a run.
 @ExtendWith(Postgres.Shared.class)
+@Tag("slow")
 final class StandbyStoreTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Place PLACE = new Place("slack:C024BE91L", "top:1712345678.000100:U024BE7LH");

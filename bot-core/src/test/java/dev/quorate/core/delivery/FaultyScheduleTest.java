@@ -7,9 +7,11 @@ import dev.quorate.core.delivery.ScriptedClient.Fate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Seeded schedules of everything that can go wrong between us and a chat, and of our own process ending anywhere.
+@Tag("slow")
 final class FaultyScheduleTest {
     private static final int SCHEDULES = 2_500;
     private static final List<Fate> FAULTS = List.of(

@@ -10,9 +10,11 @@ import dev.quorate.deploy.forgery.OpenPlan;
 import dev.quorate.deploy.forgery.Scene;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A plan that nobody can read in Discord is approved by nobody there.
+@Tag("slow")
 final class UnreadCardsTest {
     private DiscordTrial trial;
     private FakeDiscord discord;

@@ -10,9 +10,11 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.forgery.OpenPlan;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One decision in two chats: Slack through its own socket, and a console beside it.
+@Tag("slow")
 final class SlackAndConsoleTest {
     private static final Duration A_RUN = Duration.ofSeconds(60);
     private static final String ASK = "replace member 10.0.1.2 on alpha because its disk died";

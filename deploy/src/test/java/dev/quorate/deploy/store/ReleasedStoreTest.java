@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Stores as version 0.1.0 wrote them: a finished run, one whose bot was killed in the middle of a step, two plans that
 /// wait with one vote of two, letters on their way, and a kept delivery that is the second vote on one of these plans.
+@Tag("slow")
 final class ReleasedStoreTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration NO_BEAT_IN = Duration.ofMinutes(5);

@@ -8,9 +8,11 @@ import dev.quorate.core.port.Store;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.runbooks.stage.OutboxBot;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An event that went on record without an answer: the bot does not decide anything by what it remembers.
+@Tag("slow")
 final class UnansweredWriteTest {
     @Test
     void a_permit_that_was_written_without_an_answer_holds_the_cluster() throws Exception {

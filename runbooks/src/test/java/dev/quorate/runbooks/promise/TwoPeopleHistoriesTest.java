@@ -7,10 +7,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// No plan runs without two different people who both could read it and whose last word was yes, in as many random
 /// histories as `histories` says, from the seed `histories.first` on.
+@Tag("slow")
 class TwoPeopleHistoriesTest {
     private static final long HISTORIES = Long.getLong("histories", 300);
     private static final int ENOUGH = 3;

@@ -34,9 +34,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The events of a run, as they are told in Slack.
+@Tag("slow")
 final class SlackChatTest {
     private static final String CHANNEL = "C024BE91L";
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");

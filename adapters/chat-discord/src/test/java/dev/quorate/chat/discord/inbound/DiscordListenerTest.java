@@ -22,9 +22,11 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What people do at Discord, and what the ears hear of it.
+@Tag("slow")
 final class DiscordListenerTest {
     private static final String ROOM = "1100000000000000001";
     /// The bot is there too; the configuration does not name it.
