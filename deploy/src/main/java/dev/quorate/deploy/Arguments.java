@@ -300,7 +300,7 @@ final class Arguments {
                 "quorate: " + what + "; `quorate help" + (words.isEmpty() ? "" : " " + words) + "` shows what fits");
     }
 
-    /// By the kind of the mistake, never by picocli's text.
+    /// Chooses the words by the kind of the mistake, never by picocli's text.
     private static String complaint(ParameterException mistake) {
         return switch (mistake) {
             case UnmatchedArgumentException unmatched -> stray(mistake.getCommandLine(), unmatched.getUnmatched());

@@ -13,7 +13,7 @@ public final class HiddenInLog extends CompositeConverter<ILoggingEvent> {
 
     private final Redaction stranger = new Redaction();
 
-    /// From now on the log of this process hides what that one does, our own secrets among it.
+    /// Makes the log of this process hide what this redaction hides, our own secrets included.
     static void by(Redaction redaction) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.putObject(KEY, redaction);

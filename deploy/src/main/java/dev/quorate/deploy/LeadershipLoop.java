@@ -54,7 +54,7 @@ final class LeadershipLoop {
         }
     }
 
-    /// From any thread: what is under way is finished or parked, and no turn follows.
+    /// Finishes or parks what is under way, and leads no more. Any thread may call it.
     void end() {
         over.set(true);
         endStandIn();

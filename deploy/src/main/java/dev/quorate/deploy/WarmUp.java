@@ -42,7 +42,7 @@ final class WarmUp implements AutoCloseable {
         }
     }
 
-    /// Not by an interrupt, which would close the record's file under the hands of who writes it.
+    /// Uses no interrupt, which would close the record's file while somebody writes it.
     @Override
     public void close() {
         ending.set(true);

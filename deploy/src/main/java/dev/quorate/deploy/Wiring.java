@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops loops, IdleLinks idle) implements Access {
     private static final Logger LOG = LoggerFactory.getLogger(Wiring.class);
 
-    /// With a redaction that knows our own secrets, also in our log.
+    /// Wires the bot with a redaction that knows our own secrets, also in our log.
     static Wiring of(Configuration configuration, Clock clock) {
         var redaction = new Redaction();
         redaction.learn(OwnSecrets.of(configuration));

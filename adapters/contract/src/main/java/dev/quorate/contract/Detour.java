@@ -45,7 +45,7 @@ public final class Detour implements AutoCloseable {
         Thread.ofVirtual().name("detour").start(this::welcome);
     }
 
-    /// To the port of a server on the loopback.
+    /// Opens a detour to the port of a server on the loopback.
     public static Detour to(int port) throws IOException {
         return new Detour(port);
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /// - `M`: a message of that chat
 public abstract class RenderingContract<M> {
     private static final int LINES = 10_000;
-    /// Of the kinds of notice that can hold a line, one line takes every third, the next line the others.
+    /// Each line is tried in every third kind of notice. The next lines take the other kinds.
     private static final int WAYS = 3;
 
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 /// How we get into one cluster, and where its snapshots go: a directory that no other cluster's snapshots
 /// share. Without `tls`, an `https` endpoint must show a certificate that the Java runtime trusts.
 public record EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory, EventLoops loops) {
-    /// With threads of its own.
+    /// Makes an access with threads of its own.
     public EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory) {
         this(tls, login, snapshotDirectory, new EventLoops());
     }

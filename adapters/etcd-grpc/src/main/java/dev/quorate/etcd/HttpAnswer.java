@@ -48,7 +48,7 @@ record HttpAnswer(HttpResponse<String> response) {
         return response.headers().firstValueAsLong(header);
     }
 
-    /// Of the cluster that answers; every answer about keys and members carries it.
+    /// The id of the cluster that answers; every answer about keys and members carries it.
     ClusterId clusterId() {
         return new ClusterId(response.headers().firstValue("X-Etcd-Cluster-Id").flatMap(MemberId::parse).stream()
                 .mapToLong(MemberId::value)

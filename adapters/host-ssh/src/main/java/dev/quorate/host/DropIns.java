@@ -11,7 +11,7 @@ final class DropIns {
 
     private DropIns() {}
 
-    /// From the output of `sha256sum` over the files in their directories' order of precedence.
+    /// Reads them from the output of `sha256sum` over the files in their directories' order of precedence.
     static List<DropIn> read(String sums) {
         var byName = new TreeMap<String, DropIn>();
         for (var line : sums.split("\n", -1)) {

@@ -24,7 +24,7 @@ final class Founding {
                         .map(member -> new WalIdentity(member, genesis.clusterId())));
     }
 
-    /// Of `NAME=URL,...`, where a name with several URLs stands several times.
+    /// Parses `NAME=URL,...`, where a name with several URLs appears several times.
     private static Optional<List<Genesis.Founder>> founders(String list) {
         var byName = new LinkedHashMap<String, List<Url>>();
         for (var entry : list.split(",", -1)) {

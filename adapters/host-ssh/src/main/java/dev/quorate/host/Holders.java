@@ -31,7 +31,7 @@ record Holders(List<Holder> holders) {
     /// `groups`: the paths of its control groups.
     record Holder(String pid, String program, String groups) {}
 
-    /// From values of `PID NAME`, and a group a line below.
+    /// Reads them from values of `PID NAME`, and a group a line below.
     static Holders read(List<String> values) {
         return new Holders(values.stream().map(Holders::holder).toList());
     }

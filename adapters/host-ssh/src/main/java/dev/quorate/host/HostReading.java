@@ -61,7 +61,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                 printedVersions().or(() -> remembered).map(Versions::tools).orElse(Map.of()));
     }
 
-    /// Of a brief look: what it left out is as the last whole look of the same boot saw it.
+    /// Completes a brief look with the facts of the last whole look in the same boot.
     Optional<Facts> facts(Facts whole) {
         var bootId = report.text("boot").replace("-", "");
         return report.has("end") && bootId.equals(whole.bootId())

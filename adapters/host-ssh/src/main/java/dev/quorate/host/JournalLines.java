@@ -36,7 +36,7 @@ final class JournalLines {
         this.sink = sink;
     }
 
-    /// Of the last entry that was handed on; empty before the first.
+    /// The cursor of the last entry that was handed on; empty before the first.
     String cursor() {
         return cursor;
     }

@@ -72,7 +72,7 @@ final class PinnedKeys extends OpenSSHKnownHosts {
         return super.verify(host, port, key);
     }
 
-    /// Also reached when the host is pinned with a key of another type; that is a change, not a first meeting.
+    /// This is also reached when the host is pinned with a key of another type; that is a change, not a first meeting.
     @Override
     protected boolean hostKeyUnverifiableAction(String host, PublicKey key) {
         if (entries().stream().anyMatch(entry -> isAbout(entry, host))) {
@@ -141,8 +141,8 @@ final class PinnedKeys extends OpenSSHKnownHosts {
                     : Stream.empty();
         }
 
-        /// Also what is certified: by a revoked authority, or a revoked key itself. A line without a port is about
-        /// all ports of the host.
+        /// Covers certificates too: those of a revoked authority, and those of a revoked key. A line without a port is
+        /// about all ports of the host.
         boolean forbids(String host, int port, PublicKey shown) {
             return (isAbout(host) || (port != DEFAULT_PORT && isAbout("[" + host + "]:" + port)))
                     && keys(shown).anyMatch(key::equals);

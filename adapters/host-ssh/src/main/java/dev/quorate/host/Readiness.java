@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class Readiness implements Gulp.Sip {
     private final CountDownLatch settled = new CountDownLatch(1);
 
-    /// Also when its stdout has ended: nobody reads our word then.
+    /// The end of stdout counts as settled, because nobody reads our answer then.
     boolean isSettledIn(Duration time) throws InterruptedException {
         return settled.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -24,9 +24,9 @@ enum Script {
     LOG_END("log-end"),
     READ_AHEAD("read-ahead"),
     FOLLOW("follow", "containers"),
-    /// Not run by itself: what stands before each act.
+    /// This piece runs before each act, never alone.
     READY("ready"),
-    /// Not run by itself: what stands between an act and the look after it.
+    /// This piece runs between an act and the look after it, never alone.
     AFTER_ACT("after-act");
 
     private final String file;

@@ -6,7 +6,7 @@ import java.util.Optional;
 record WalFile(long number, long bytes) {
     private static final int DIGITS = 16;
 
-    /// From `NAME BYTES`; empty for what etcd would not name so.
+    /// Parses `NAME BYTES`. Returns empty for a name that etcd would not give.
     static Optional<WalFile> parse(String text) {
         var space = text.indexOf(' ');
         try {

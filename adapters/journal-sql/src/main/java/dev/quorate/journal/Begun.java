@@ -24,7 +24,7 @@ final class Begun {
         }
     }
 
-    /// Also for one that is so old that it is not known any more.
+    /// Returns true for a delivery that is too old to be remembered, too.
     synchronized boolean has(DeliveryRow row) {
         return numbers.contains(row.number()) || isForgotten(row);
     }

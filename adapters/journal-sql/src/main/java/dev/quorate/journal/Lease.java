@@ -48,7 +48,7 @@ public final class Lease {
         return lost.orElse("it is held");
     }
 
-    /// To be called several times within the time of the lease. While the store is away it runs on until its end.
+    /// Call this several times within the lease's duration. While the store is away it runs on until its end.
     public void renew() {
         if (!isHeld()) {
             return;

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class OutboxTables {
     private static final Logger LOG = LoggerFactory.getLogger(OutboxTables.class);
 
-    /// Of the milliseconds in the numbers, which people see too: the later, the shorter.
+    /// Entry numbers count milliseconds from here. People see them, and a late start keeps them short.
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
     private final Jdbi database;
@@ -89,9 +89,9 @@ final class OutboxTables {
         rows.execute();
     }
 
-    /// So many new numbers; the one before the first of them. Chats know a message again by the number of its outbox
-    /// entry, and the count can fall back: a replica takes over that lacks the last seconds, or a copy is restored.
-    /// Time goes on, so numbers keep up with it.
+    /// Reserves `count` new numbers and returns the one before the first. Chats know a message again by the number of
+    /// its outbox entry, and the count can fall back: a replica takes over that lacks the last seconds, or a copy is
+    /// restored. Time goes on, so numbers keep up with it.
     private static long taken(Handle transaction, Instant at, int count) {
         transaction
                 .createUpdate("""

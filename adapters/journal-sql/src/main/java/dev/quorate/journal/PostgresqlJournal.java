@@ -54,7 +54,7 @@ public final class PostgresqlJournal extends SqlJournal {
         tables.sign(address.toString(), seen, lease()::renew);
     }
 
-    /// By which this bot leads.
+    /// The lease by which this bot leads.
     public Lease lease() {
         return lease.orElseThrow(() -> onlyReading());
     }

@@ -56,7 +56,7 @@ final class SealTable {
         return new Checkpoint(position, head);
     }
 
-    /// With the hash over this run alone, whose last event was sealed there.
+    /// Returns the checkpoint with the hash over this run alone, whose last event was sealed there.
     static Checkpoint ended(Handle transaction, String run, Checkpoint sealed) {
         var ofRun = transaction
                 .createQuery("select head from seal where run_id = :run order by position")
@@ -128,7 +128,7 @@ final class SealTable {
                 .list());
     }
 
-    /// Of a run, by the events' sequence: whether an event is the one that a bot sealed there.
+    /// Returns a test for each sequence number of a run: whether an event is the one that a bot sealed there.
     Map<Long, Predicate<StoredEvent>> signedHeads(String run) {
         return database.withHandle(handle -> {
             var heads = new HashMap<Long, Predicate<StoredEvent>>();
@@ -165,8 +165,8 @@ final class SealTable {
                 .one());
     }
 
-    /// Of the whole record, a page after this position. As few columns as can be, and by their numbers: with a million
-    /// events, most of the time goes into reading columns.
+    /// Returns the page of the record after this position. It reads few columns, by their numbers: with a million
+    /// events, reading columns takes most of the time.
     List<Link> after(long position) {
         return database.withHandle(
                 handle -> handle.createQuery("""

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/// So many bytes of a file, from one of them on.
+/// Reads a range of bytes from a file.
 final class SliceStream extends InputStream {
     private static final int BUFFER = 64 * 1024;
 

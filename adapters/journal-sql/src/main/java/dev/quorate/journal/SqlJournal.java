@@ -79,7 +79,7 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable permit
         return tables().planned(digest);
     }
 
-    /// Of all runs, newest first.
+    /// The headings of all runs, newest first.
     public List<RunHeading> headings() {
         return tables().headings();
     }

@@ -16,7 +16,7 @@ public record Facts(Standing asker, Map<String, Standing> voters) {
         return voters.getOrDefault(account, Standing.NOBODY);
     }
 
-    /// With what is known of one more account.
+    /// Returns a copy with what is known of one more account.
     public Facts with(String account, Standing standing) {
         var more = new HashMap<>(voters);
         more.put(account, standing);

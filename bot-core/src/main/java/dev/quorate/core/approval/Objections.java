@@ -117,7 +117,7 @@ final class Objections {
         return people == 1 ? "is" : "are";
     }
 
-    /// With one full stop.
+    /// Ends the text with one full stop.
     static String sentence(String text) {
         return text.endsWith(".") ? text : text + ".";
     }

@@ -6,7 +6,7 @@ import java.time.Instant;
 /// A plan put before people: the plan, the rule that held when it was posted, until when it may be approved, and
 /// where the ask came from.
 public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Origin origin) {
-    /// Of which only the asker's name is known.
+    /// Makes a request of which only the asker's name is known.
     public Request(Plan plan, Rule rule, Instant posted, Instant expires) {
         this(plan, rule, posted, expires, Origin.UNKNOWN);
     }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /// What the policy says of a request and the votes on it. Pure: the same votes at the same time, the same
 /// ruling.
 public sealed interface Ruling {
-    /// So many more people are needed.
+    /// `missing` more people must approve.
     record Waiting(int missing) implements Ruling {}
 
     record Permitted(Permit permit) implements Ruling {}

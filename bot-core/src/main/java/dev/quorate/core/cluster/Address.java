@@ -18,7 +18,7 @@ public record Address(String value) implements Comparable<Address> {
                 && text.chars().allMatch(Address::isAllowed);
     }
 
-    /// Of ASCII, whose last letter is z.
+    /// Allows only ASCII, whose last letter is z.
     private static boolean isAllowed(int c) {
         return c <= 'z' && (Character.isLetterOrDigit(c) || "._:-".indexOf(c) >= 0);
     }

@@ -56,7 +56,7 @@ public record Container(
         return TAG.matcher(image).results().findFirst().flatMap(tag -> Version.parse(tag.group(1)));
     }
 
-    /// By the innermost mount. Empty for a path that only the container has.
+    /// Translates the path by the innermost mount. Empty for a path that only the container has.
     public Optional<String> onHost(String inside) {
         return mounts.entrySet().stream()
                 .filter(mount -> (tidy(inside) + "/").startsWith(tidy(mount.getKey()) + "/"))

@@ -57,7 +57,7 @@ public record ContainerRun(List<String> words, List<Map.Entry<String, String>> o
         return words.subList(imageAt + 1, words.size());
     }
 
-    /// Of the options whose name fits this pattern.
+    /// The values of the options whose name fits this pattern.
     public Stream<String> values(String names) {
         return options.stream().filter(option -> option.getKey().matches(names)).map(Map.Entry::getValue);
     }

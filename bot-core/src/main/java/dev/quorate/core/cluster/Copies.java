@@ -194,7 +194,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return seen.facts(host).flatMap(HostView.Facts::data);
     }
 
-    /// In the measure that the other copy has, too.
+    /// Gives the extent in the measure that the other copy has, too.
     private String ownExtent(Optional<DataDirectory> other) {
         var byRevision =
                 cluster.revision() > 0 && other.flatMap(DataDirectory::database).isPresent();

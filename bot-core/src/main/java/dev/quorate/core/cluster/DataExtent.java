@@ -13,13 +13,14 @@ import java.util.Optional;
 /// - `term`: of the last entry of the log; 0 for a running member, which does not tell it
 /// - `index`: of the last entry of a stopped member, or of the last committed one of a running member
 public record DataExtent(long revision, long atMost, long term, long index) {
-    /// Of a member that answers.
+    /// The extent of a member that answers.
     public static DataExtent of(EndpointView.Status status) {
         var ahead = Math.max(0, status.raftIndex() - status.appliedIndex());
         return new DataExtent(status.revision(), atMost(status.revision(), ahead), 0, status.raftIndex());
     }
 
-    /// Of a member that does not answer, as far as its files were read: the log of one that still runs is not.
+    /// The extent of a member that does not answer, as far as its files were read: the log of one that still runs is
+    /// not.
     public static Optional<DataExtent> of(HostView.DataDirectory data) {
         return data.end().isPresent()
                 ? Optional.of(of(data.end().get(), data.database()))

@@ -25,14 +25,14 @@ public enum Distribution {
         this.recovery = recovery;
     }
 
-    /// By the name that a `HostView.Foreign` has.
+    /// Finds it by the name that a `HostView.Foreign` has.
     public static Optional<Distribution> named(String word) {
         return Arrays.stream(values())
                 .filter(one -> one.word.equalsIgnoreCase(word))
                 .findFirst();
     }
 
-    /// By the subject of the authority that it makes for etcd. That of k0s looks like kubeadm's.
+    /// Finds it by the subject of the authority that it makes for etcd. That of k0s looks like kubeadm's.
     public static Optional<Distribution> signing(String subject) {
         if (subject.equals("O=etcd")) {
             return Optional.of(TALOS);

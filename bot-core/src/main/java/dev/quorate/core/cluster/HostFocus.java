@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /// focus does not search for them, so it still sees the directory while the unit is masked and systemd
 /// computes nothing.
 public record HostFocus(Address address, String unit, String dataDirectory, String walDirectory) {
-    /// Of a member whose log lies with its data. `walDirectory` is empty then.
+    /// The focus of a member whose log lies with its data. `walDirectory` is empty then.
     public HostFocus(Address address, String unit, String dataDirectory) {
         this(address, unit, dataDirectory, "");
     }

@@ -183,7 +183,7 @@ public sealed interface HostView {
             Optional<ConfigFile> configFile,
             List<DropIn> settingsFiles,
             Optional<Container> container) {
-        /// Of an etcd that runs on the host itself.
+        /// The facts of an etcd that runs on the host itself.
         public UnitFacts(
                 String name,
                 String fragmentPath,

@@ -18,7 +18,7 @@ public record MemberData(
         long later,
         long bytes,
         Optional<DataHash> hash) {
-    /// Of all healthy voters that answer.
+    /// The data of all healthy voters that answer.
     public static List<MemberData> of(ClusterState seen, ClusterHealth.Clear health) {
         return health.healthyVoters().stream()
                 .flatMap(member -> seen.answeringAs(member.id()).stream()

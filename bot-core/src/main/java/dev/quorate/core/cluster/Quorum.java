@@ -30,7 +30,7 @@ public record Quorum(int voters, int healthy) {
         return failureTolerance() >= 0;
     }
 
-    /// In words, for a card: `3 voters, 2 healthy, quorum 2, can lose 0`.
+    /// The quorum in words, for a card: `3 voters, 2 healthy, quorum 2, can lose 0`.
     public String words() {
         return voters + (voters == 1 ? " voter, " : " voters, ") + healthy + " healthy, quorum " + majority()
                 + (holds() ? ", can lose " + failureTolerance() : ", " + -failureTolerance() + " short");

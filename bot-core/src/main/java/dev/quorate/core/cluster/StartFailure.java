@@ -52,7 +52,7 @@ final class StartFailure {
         this.symptoms = host.facts().symptoms();
     }
 
-    /// Of one that somebody has stopped since, nothing: what was wrong may be mended.
+    /// Returns nothing if somebody has stopped the unit since, because the fault may be fixed.
     Optional<Diagnosis> diagnosis() {
         if (unit.activeState().equals("inactive")) {
             return Optional.empty();
@@ -131,7 +131,7 @@ final class StartFailure {
         };
     }
 
-    /// By systemd's own word for how it ended.
+    /// Diagnoses by systemd's own word for how it ended.
     private Optional<Diagnosis> ended() {
         var hasLog = host.facts().data().flatMap(HostView.DataDirectory::wal).isPresent();
         return switch (lastResult()) {

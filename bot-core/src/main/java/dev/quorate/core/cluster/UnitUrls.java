@@ -17,7 +17,7 @@ public final class UnitUrls {
                 .toList();
     }
 
-    /// At which ports clients find it; none where the settings do not say.
+    /// Returns the client ports, or none if the settings do not name them.
     public static SortedSet<Integer> clientPorts(HostView.UnitFacts unit) {
         return Stream.of("ETCD_LISTEN_CLIENT_URLS", "ETCD_ADVERTISE_CLIENT_URLS")
                 .flatMap(variable -> of(unit, variable).stream())

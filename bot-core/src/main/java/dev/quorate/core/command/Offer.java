@@ -33,7 +33,7 @@ public final class Offer {
         return command.meaning() instanceof Command.Asks;
     }
 
-    /// In the order of the sentence, where those that must be filled in come first.
+    /// Returns the fields in the order of the sentence, required ones first.
     public List<Field> fields() {
         return Stream.concat(parts().flatMap(part -> field(part).stream()), clauses().stream())
                 .toList();

@@ -57,6 +57,6 @@ public sealed interface ParsedCommand {
         ABORT
     }
 
-    /// Not understood. `command` tells whether it begins as a command does.
+    /// The text was not understood. `command` tells whether it begins as a command does.
     record NotUnderstood(Refusal refusal, boolean command) implements ParsedCommand {}
 }

@@ -7,10 +7,10 @@ import java.nio.charset.StandardCharsets;
 
 /// What is in a file on its way to a chat. It may be longer than memory, and is read anew at each try.
 public interface Body {
-    /// In bytes.
+    /// The length in bytes.
     long length();
 
-    /// From the beginning, exactly that many bytes.
+    /// Reads exactly `length` bytes from the beginning.
     InputStream open() throws IOException;
 
     static Body of(byte[] bytes) {

@@ -5,7 +5,7 @@ public sealed interface ConnectionState {
     /// For people.
     String text();
 
-    /// Not yet, or not at the moment; it is being tried, for ever.
+    /// The chat is not connected. The bot keeps trying.
     record Connecting(String text) implements ConnectionState {}
 
     /// The chat reaches us.

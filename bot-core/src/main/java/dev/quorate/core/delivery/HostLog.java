@@ -21,11 +21,11 @@ import java.util.Optional;
 /// The journal of a host during one attempt at a step. Of its lines only the last are kept here: the outbox entries
 /// stay in the outbox until the file with all of them is there.
 final class HostLog {
-    /// Of the first lines, and of the last.
+    /// This many first lines are shown, and as many last ones.
     private static final int SHOWN = 20;
     private static final int PAGE = 500;
 
-    /// Of what is missing among the lines between.
+    /// Limits the remarks on gaps among the lines between.
     private static final int MOST_REMARKS = 10;
 
     private final Notice.HostLines about;
@@ -148,7 +148,7 @@ final class HostLog {
         return isSpilled;
     }
 
-    /// Of what is in outbox entries.
+    /// Counts the characters that are in outbox entries.
     long characters() {
         return characters;
     }

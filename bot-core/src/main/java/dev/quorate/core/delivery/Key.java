@@ -2,7 +2,7 @@ package dev.quorate.core.delivery;
 
 import java.util.List;
 
-/// By what we know one of our messages again: it rides along with the message.
+/// Identifies one of our messages. It is sent along with the message.
 ///
 /// - `letter`: the outbox entry of the outbox that it is for; `with`: further ones that it carries too
 /// - `part`: which of the messages for that outbox entry; empty for the outbox entry itself

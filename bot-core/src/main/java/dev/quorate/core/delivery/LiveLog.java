@@ -13,7 +13,7 @@ final class LiveLog<M> {
     private static final Logger LOG = LoggerFactory.getLogger(LiveLog.class);
     private static final Duration BETWEEN_EDITS = Duration.ofSeconds(3);
 
-    /// So many edits are left to the cards.
+    /// This many edits are reserved for the cards.
     private static final int RESERVE = 3;
 
     private final Sender<M> sender;
@@ -28,7 +28,7 @@ final class LiveLog<M> {
         this.late = late;
     }
 
-    /// Of a step that runs.
+    /// Updates the log of a step that runs.
     Instant turn(HostLog log) {
         if (log.isShown || log.isFinished) {
             return Turn.NEVER;

@@ -42,7 +42,7 @@ public interface MessageIndex {
     /// Whether all of the run's plan can be read in its channel: on its card, or in a file in the card's thread.
     boolean isShownWhole(RunId run);
 
-    /// From the memos that Outbox.delivered kept.
+    /// Builds the index from the memos that Outbox.delivered kept.
     static MessageIndex in(Outbox outbox, String chat) {
         return new MessageIndex() {
             @Override

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// So many calls in so much time, with a small allowance saved up while nothing was called. Some
-/// calls are counted over all channels: those share one of these.
+/// Limits the rate of calls, and allows a small burst after a pause. Some calls are counted over all channels: those
+/// share one of these.
 final class Pace {
     private final Duration each;
     private final int allowance;

@@ -24,7 +24,7 @@ public record PostedCards(Store store, Dialect dialect, Function<Progress, Url> 
                 .map(run -> Card.of(run, via.apply(run)));
     }
 
-    /// With every command, to the one who asked for it.
+    /// Shows the plan with every command to the person who asked for it.
     public void show(String digest, Place place) {
         card(digest)
                 .ifPresent(card ->

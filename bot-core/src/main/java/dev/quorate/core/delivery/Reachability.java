@@ -13,7 +13,7 @@ final class Reachability {
     private static final Duration LONGEST = Duration.ofSeconds(15);
     private static final Duration SOMEBODY_MUST_ACT = Duration.ofMinutes(1);
 
-    /// From the first call that failed to the first that did not, by the wall clock.
+    /// An outage lasts from the first call that failed to the first that did not, by the wall clock.
     record Outage(Instant from, Instant to) {}
 
     private final String chat;

@@ -10,8 +10,7 @@ import java.util.List;
 /// a bot that stands by. It only reads: where it has got to is known to itself alone, and a bot that goes away leaves
 /// nothing behind.
 public final class Relay {
-    /// So many of the newest wait for whoever reads them: several runs, and twice what a room shows to those who come
-    /// in.
+    /// This many of the newest wait for a reader. That is several runs, and twice what a room shows to newcomers.
     static final int KEPT = 1_000;
 
     private static final int PAGE = 200;

@@ -10,7 +10,7 @@ public sealed interface Result<T> {
 
     record Done<T>(T value) implements Certain<T> {}
 
-    /// Not now. Try again when this time is over.
+    /// The call must wait for this time.
     record Later<T>(Duration retryAfter) implements Certain<T> {}
 
     /// The chat could not be reached: nothing happened.

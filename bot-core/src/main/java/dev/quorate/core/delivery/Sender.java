@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// came to nothing. No chat takes a key that makes a repetition harmless for ever, so we read back what stands
 /// there.
 final class Sender<M> {
-    /// So long a channel that shuts us out may have to let us in again before its outbox entries are set aside.
+    /// A channel may refuse us for this long before its outbox entries are set aside.
     private static final Duration SHUT_OUT = Duration.ofHours(1);
 
     /// A message of ours that stands there now. One that was found there may say what was true earlier.

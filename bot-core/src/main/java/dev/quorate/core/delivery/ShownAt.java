@@ -17,7 +17,7 @@ sealed interface ShownAt {
     /// - `letter`: the one that is named in the title of the file
     record Sent(long entry) implements ShownAt {}
 
-    /// In these messages of the card's thread: one with a file, or those that have it in parts.
+    /// The plan is in these messages of the card's thread: one with a file, or those that have it in parts.
     record InThread(List<String> ids) implements ShownAt {}
 
     /// The card or the file does not stand there, or not as it should. The card is to be shown again.
@@ -45,7 +45,7 @@ sealed interface ShownAt {
         };
     }
 
-    /// To remember with the run.
+    /// Returns what to remember with the run.
     default Map<String, String> memo(RunId run) {
         return Map.of(
                 key(run),

@@ -11,7 +11,7 @@ import java.util.Set;
 /// Which messages may stand there already though nobody knows: those whose posting broke off, and after a
 /// start whatever was on its way when the process before this one ended.
 final class UnconfirmedPosts {
-    /// So far ours may be ahead of the chat's, or be set while something is in doubt.
+    /// Our clock may be this far ahead of the chat's, or be set by this much while a post is unconfirmed.
     private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(15);
 
     /// The parts that go out one after the other: only the first of them can have been on its way.
@@ -30,7 +30,7 @@ final class UnconfirmedPosts {
         brokenOff.putIfAbsent(name(key), now.minus(CLOCKS_DIFFER));
     }
 
-    /// From when on it may stand there; empty when it cannot.
+    /// Returns the earliest time at which the message may have been posted, or empty if it cannot have been.
     Optional<Instant> since(Key key, Instant written) {
         var found = Optional.ofNullable(brokenOff.get(name(key)));
         return found.isPresent() || key.entry() > lastBefore || settled.contains(settledAs(key))

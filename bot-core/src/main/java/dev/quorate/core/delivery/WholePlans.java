@@ -57,7 +57,8 @@ final class WholePlans<M> {
         threads.delivered(List.of(), where.memo(run));
     }
 
-    /// To remember with a card that stands. One that was found there counts once it is edited to what is true now.
+    /// Returns what to remember with a card that stands. One that was found there counts once it is edited to what is
+    /// true now.
     Map<String, String> onCard(Card card, Stands stands) {
         return (stands.wasFound() ? new ShownAt.Missing() : onCard(card)).memo(card.run());
     }
@@ -83,7 +84,7 @@ final class WholePlans<M> {
         }
     }
 
-    /// To remember where the chat did not take the card.
+    /// Returns what to remember where the chat did not take the card.
     static Map<String, String> withoutCard(Card card) {
         return new ShownAt.Nowhere().memo(card.run());
     }

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// From an ask to a posted plan: who asks, of which cluster, what is there, what would be done.
+/// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
 final class Asks {
     private final Engine.Parts parts;
     private final Rooms rooms;

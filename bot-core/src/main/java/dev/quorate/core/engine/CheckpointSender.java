@@ -38,7 +38,7 @@ final class CheckpointSender {
         notices.forEach(notice -> witness.log().accept(notice.text()));
     }
 
-    /// On a console that shows the run, its last line says the same.
+    /// A console that shows the run gets the checkpoint in the run's last line.
     private List<Place> places(Progress run) {
         var shown =
                 run.places().stream().filter(notifier::isLive).map(Place::room).toList();

@@ -26,7 +26,7 @@ final class Completion {
         this.ledger = ledger;
     }
 
-    /// Of the clusters of this room only, or of the one that was filled in beside it.
+    /// Returns candidates of the clusters of this room only, or of the one that was filled in beside it.
     List<Candidate> fitting(Phrase.Kind kind, String room, Optional<String> cluster, String typed) {
         var here = rooms.boundTo(room).stream()
                 .filter(queue -> cluster.isEmpty()
@@ -68,8 +68,7 @@ final class Completion {
                 .toList();
     }
 
-    /// By the host, as people name them; by the id where two are on one host. Without a look yet, the hosts of
-    /// the endpoints.
+    /// Names members by host, or by id if two share a host. Before the first look it names the hosts of the endpoints.
     private static Stream<Candidate> members(RunQueue queue) {
         var members = queue.lastMembers();
         return members.isEmpty()

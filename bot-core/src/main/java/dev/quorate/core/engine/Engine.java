@@ -55,7 +55,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
             Witness witness,
             Clock clock,
             RateLimit rateLimit) {
-        /// With the usual allowance.
+        /// Uses the usual allowance.
         public Parts(
                 List<Watched> clusters,
                 List<Runbook> runbooks,

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// The looks behind `health`. They compare the hashes of the members' data only where no client notices it: a small
 /// database, and not again within a minute in which the members stay the same.
 public final class HealthLooks {
-    /// With more in use a hash holds up the writes of its member for longer than a slow disk does (HashCostTest).
+    /// Hashing a larger database holds up a member's writes for longer than a slow disk does (HashCostTest).
     private static final long MOST_BYTES = 64L << 20;
 
     private static final Duration AGAIN = Duration.ofMinutes(1);

@@ -205,7 +205,7 @@ final class Ledger {
                 .toList();
     }
 
-    /// Of these clusters only.
+    /// Finds runs of these clusters only.
     List<Progress> named(String word, Collection<ClusterName> clusters) {
         return named(word).stream()
                 .filter(progress ->

@@ -94,7 +94,7 @@ final class Looks {
         return focus.map(host -> closer.atData(host, seen)).orElse(seen);
     }
 
-    /// In a disaster somebody may come back at any moment whom nobody can hear at an endpoint.
+    /// In a disaster, a member that no endpoint shows may come back at any moment.
     private boolean mustSeeAll(Step step, ClusterState seen) {
         return step.pointOfNoReturn() && (step.risk() == Risk.DISASTER || !isAllSeen(seen));
     }

@@ -149,7 +149,7 @@ final class Notifier {
         }
     }
 
-    /// With a button for each command, where the chat has buttons.
+    /// Posts the notice with a button for each command, where the chat has buttons.
     void offer(Place place, Notice notice, List<String> commands) {
         tell(place, isLive(place) || commands.isEmpty() ? notice : new Notice.Offered(notice.text(), commands));
     }

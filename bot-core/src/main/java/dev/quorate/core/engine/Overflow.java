@@ -18,7 +18,7 @@ final class Overflow implements AutoCloseable {
     private static final int LONGEST_SHOWN = 240;
     private static final Duration BETWEEN = Duration.ofSeconds(2);
 
-    /// Of what is missing among the lines that are not shown.
+    /// Limits the remarks on gaps among the lines that are not shown.
     private static final int MOST_REMARKS = 10;
 
     private final Spool.Writing file;

@@ -11,7 +11,7 @@ final class PublishErrors {
     static final String NO_FAULT =
             Remark.of("no fault: etcd says this every few seconds until it has all of the database");
 
-    /// So that one of them is among the lines that are shown while the step runs.
+    /// This distance keeps one of them among the lines that are shown while the step runs.
     private static final int BETWEEN = 10;
 
     private int heard;
@@ -27,7 +27,7 @@ final class PublishErrors {
         return all;
     }
 
-    /// Of 3.4, and of those since.
+    /// Recognizes the wording of etcd 3.4 and of later versions.
     private static boolean isOne(String line) {
         return line.contains("request timed out")
                 && (line.contains("publish error: ") || line.contains("failed to publish local member"));

@@ -139,7 +139,7 @@ final class RunQueue {
         return now;
     }
 
-    /// In a thread of its own.
+    /// Runs the plan in a thread of its own.
     synchronized void walk(Permit permit, RunId run) {
         var runner = new Runner(permit, run, cluster, ledger, approverCheck, store.spool(), clock, goingDown);
         walker = Optional.of(Thread.ofVirtual().name("run-" + run).start(runner::walk));

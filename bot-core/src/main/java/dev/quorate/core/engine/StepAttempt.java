@@ -96,7 +96,7 @@ record StepAttempt(Plan plan, Mark mark) {
                 && (action() instanceof Action.OnHost || action() instanceof Action.AddVoter);
     }
 
-    /// On the way back a host gets what it had, also while there is no quorum: its voter may be the one that lacks.
+    /// An undo restores a host even without a quorum, because its voter may be the missing one.
     private boolean givesBack() {
         return mark.isBack()
                 && action() instanceof Action.OnHost

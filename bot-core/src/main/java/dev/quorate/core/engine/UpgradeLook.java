@@ -21,7 +21,7 @@ public record UpgradeLook(Engine.Watched cluster, Clock clock) {
     /// A slow line brings so much in a second.
     private static final long BYTES_A_SECOND = 4 << 20;
 
-    /// With more than this to read people are told that it takes a while.
+    /// Above this size people are told that reading takes a while.
     private static final long MUCH = 512L << 20;
 
     /// What was seen, and what comes of it.

@@ -68,7 +68,7 @@ public final class HostOutput {
         return Sheet.heard(heading(heading), within(shown, budget.output()), Optional.empty());
     }
 
-    /// By the levels of etcd's two log formats, and systemd's words for a failure.
+    /// Decides by the levels of etcd's two log formats, and systemd's words for a failure.
     public static boolean isError(String line) {
         return ERROR.matcher(line).region(0, Math.min(LINE, line.length())).find();
     }

@@ -14,7 +14,7 @@ public final class LateOutput {
 
     private LateOutput() {}
 
-    /// In the order in which they were written; of one run, and at least one.
+    /// Takes at least one journal, all of one run, in the order in which they were written.
     public static Sheet of(List<HostJournal> journals, Budget budget) {
         var lines = new ArrayList<String>();
         journals.forEach(journal -> {

@@ -88,7 +88,7 @@ public record Line(List<Span> spans) {
         return new Line(parted);
     }
 
-    /// Of all of them, each with its end.
+    /// Counts the characters of all lines, line ends included.
     public static int characters(List<Line> lines) {
         return lines.stream().mapToInt(line -> line.length() + 1).sum();
     }
@@ -101,7 +101,7 @@ public record Line(List<Span> spans) {
         return String.join("", spans.stream().map(Span::text).toList());
     }
 
-    /// At most so long; what is cut off leaves a sign.
+    /// Cuts the line to `most` characters, and marks the cut.
     public Line within(int most) {
         if (length() <= most) {
             return this;

@@ -50,7 +50,7 @@ public record Sheet(
                 commands.stream().filter(Colloquial::mayBeButton).toList());
     }
 
-    /// With the time before its first line.
+    /// Returns the sheet with the time before its first line.
     public Sheet at(Instant time) {
         var timed = new ArrayList<>(lines);
         timed.set(0, Line.of("").andTime(time).and(" ").and(lines.getFirst()));

@@ -23,7 +23,7 @@ public final class Times {
         return DAY.format(at) + " UTC";
     }
 
-    /// In the largest unit that says it without a rest worth naming.
+    /// Gives the time in the largest unit that says it without a rest worth naming.
     public static String words(Duration time) {
         var seconds = time.toSeconds();
         if (seconds < 1) {

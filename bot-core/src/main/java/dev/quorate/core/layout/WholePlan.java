@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /// A plan with every command of it and the content of every file that it writes.
 public final class WholePlan {
-    /// Of a part, for the line that says which one it is.
+    /// Each part reserves this much for its heading.
     private static final int HEADING = 60;
 
     private WholePlan() {}

@@ -95,7 +95,7 @@ public final class Escaped {
                 .replace('`', '\'');
     }
 
-    /// At most so many characters, cut between code points, and saying so.
+    /// Cuts the text to `most` characters, between code points, and marks the cut.
     public static String cut(String text, int most) {
         if (text.length() <= most) {
             return text;

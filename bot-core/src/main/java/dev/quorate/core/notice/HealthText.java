@@ -204,7 +204,7 @@ public final class HealthText {
                 .toList();
     }
 
-    /// Of one that runs and does not take part, only what keeps the others from talking to it.
+    /// For a member that runs but takes no part, this names only what keeps the others from talking to it.
     private static Optional<Diagnosis> cause(ClusterState seen, HostView.Reached host) {
         return isAnswering(seen, host) ? Diagnosis.betweenMembers(seen, host) : Diagnosis.of(seen, host);
     }

@@ -150,7 +150,7 @@ final class HeldDown {
                         && action.host().equals(host));
     }
 
-    /// By what was changed and not taken back.
+    /// Decides by what was changed and not taken back.
     private boolean isMember(Address host) {
         var members = plan.start();
         for (var number = 1; number <= progress.begun(); number++) {

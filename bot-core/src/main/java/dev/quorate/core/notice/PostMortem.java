@@ -15,7 +15,7 @@ public record PostMortem(Progress run) {
     /// The summary on record has the time of each step between what changed and what is left.
     private static final Pattern TIMES = Pattern.compile(" Approval to here: [^)]*\\)\\.");
 
-    /// By their headings; none is empty.
+    /// Returns the facts by their headings; none is empty.
     public SequencedMap<String, String> facts() {
         var facts = new LinkedHashMap<String, String>();
         facts.put(

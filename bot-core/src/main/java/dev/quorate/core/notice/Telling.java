@@ -213,7 +213,7 @@ public final class Telling {
         return mark.isBack() ? step.undo().words() + " (" + step.title() + ")" : step.title();
     }
 
-    /// With a space before it; nothing if a word would change nothing.
+    /// Returns the offer with a leading space, or nothing if no command would change anything.
     static String offer(List<String> choices) {
         return choices.isEmpty() ? "" : " Say `" + String.join("` or `", choices) + "`.";
     }

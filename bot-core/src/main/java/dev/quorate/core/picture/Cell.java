@@ -7,7 +7,7 @@ enum Cell {
     DOWN("down voter", "DOWN"),
     LEARNER("healthy learner, no vote", "LEARN"),
     LEARNER_DOWN("down learner, no vote", "L DOWN"),
-    /// Not in the list of members.
+    /// The host is not in the list of members.
     ABSENT("not a member", "-"),
     /// Nobody could read the list from a quorum.
     UNSEEN("not to be seen", "?");

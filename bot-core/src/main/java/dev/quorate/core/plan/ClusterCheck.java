@@ -292,7 +292,7 @@ public sealed interface ClusterCheck extends Check {
         }
     }
 
-    /// At least so many voters are healthy, and they have a quorum.
+    /// `atLeast` or more voters are healthy, and they have a quorum.
     record HealthyVoters(int atLeast) implements ClusterCheck {
         @Override
         public String words() {

@@ -150,7 +150,7 @@ public sealed interface DataCheck extends Check {
         }
     }
 
-    /// So many voters are healthy at least, and all that are hold the same data.
+    /// `atLeast` or more voters are healthy, and all healthy ones hold the same data.
     record SameData(int atLeast) implements DataCheck {
         @Override
         public String words() {

@@ -22,7 +22,7 @@ record Etcdctl(Url via, Generation generation) {
         return says(ofGeneration("member list", "endpoint status --cluster"));
     }
 
-    /// Of what each member holds; etcd 2 has no such, and its keys can be listed.
+    /// The command that hashes each member's data. etcd 2 has none, so there it lists the keys.
     String hashes() {
         return says(ofGeneration("ls --recursive --sort /", "endpoint hashkv --cluster"));
     }

@@ -22,7 +22,7 @@ public record Forecast(List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    /// From who votes and who is healthy before the first step; for a runbook that has no Plan yet.
+    /// Forecasts from who votes and who is healthy before the first step; for a runbook that has no Plan yet.
     public static Forecast of(Arithmetic start, List<Step> steps) {
         var rows = new ArrayList<Row>();
         var now = start;

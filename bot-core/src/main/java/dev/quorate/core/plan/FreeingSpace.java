@@ -79,7 +79,7 @@ public record FreeingSpace(ClusterState seen, ClusterHealth.Clear health) {
         return " " + flag + "=" + unit.flatMap(facts -> facts.setting(variable)).orElse("FILE");
     }
 
-    /// Of all who answer, the leader last: while a member is at it, it may lose the lead.
+    /// Returns all endpoints that answer, the leader last: a busy member may lose the lead.
     private static List<Url> endpoints(ClusterState seen, ClusterHealth.Clear health) {
         return health.members().stream()
                 .filter(health::healthy)

@@ -51,7 +51,7 @@ public record Plan(
                 : Optional.empty();
     }
 
-    /// In which forms it works. A plan whose version cannot be read is one of today's.
+    /// The generation of etcd that the plan is for. A plan whose version cannot be read is one of today's.
     public Generation generation() {
         return Version.parse(versions).map(Version::generation).orElse(Generation.V3);
     }

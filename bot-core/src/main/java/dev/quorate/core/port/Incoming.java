@@ -14,11 +14,11 @@ public record Incoming(People.Account account, Place place, String text, Manner 
 
     /// How it was said.
     public enum Manner {
-        /// To the bot, in a room.
+        /// It was said to the bot, in a room.
         ADDRESSED,
-        /// In a thread that the bot takes part in, but not to it by name: answered only if it is a command.
+        /// It was said in a thread that the bot takes part in, but not to it by name: answered only if it is a command.
         OVERHEARD,
-        /// To the bot alone: questions are answered, nothing is asked for or decided.
+        /// It was said to the bot alone: questions are answered, nothing is asked for or decided.
         PRIVATE
     }
 }

@@ -19,7 +19,7 @@ public record Inventory(
         List<String> rooms,
         Optional<ClusterId> id,
         Optional<Distribution> manager) {
-    /// Of a cluster that nobody else manages.
+    /// The inventory of a cluster that nobody else manages.
     public Inventory(
             ClusterName name,
             List<Url> endpoints,

@@ -19,6 +19,6 @@ public interface Sightings {
 
     Optional<Sighting> last(ClusterName cluster);
 
-    /// In place of the one before.
+    /// Replaces the previous sighting.
     void keep(ClusterName cluster, Sighting seen);
 }

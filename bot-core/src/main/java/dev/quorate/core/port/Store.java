@@ -12,7 +12,7 @@ public record Store(Journal journal, Outbox outbox, Inbox inbox, Disk disk, Spoo
         this(journal, outbox, inbox, disk, Spool.NONE);
     }
 
-    /// On no disk that could be full.
+    /// Makes a store without a disk that could fill up.
     public Store(Journal journal, Outbox outbox, Inbox inbox) {
         this(journal, outbox, inbox, Disk.ENDLESS);
     }

@@ -89,7 +89,7 @@ final class Assignments {
         return Scan.skip(text, at, c -> Scan.isBlank(c) || isQuote(c));
     }
 
-    /// In quotes to the closing one, else to the end of the word. A scheme takes the word after it along.
+    /// A quoted value ends at the closing quote, any other with its word. A scheme takes the word after it along.
     private static int valueEnd(String text, int start) {
         if (start == text.length()) {
             return start;

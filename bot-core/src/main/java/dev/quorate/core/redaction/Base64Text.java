@@ -72,7 +72,7 @@ final class Base64Text {
         return digit(c) >= 0;
     }
 
-    /// In the alphabet of files or of URLs.
+    /// The character's value in the alphabet of files or of URLs.
     private static int digit(int c) {
         if (c >= 'A' && c <= 'Z') {
             return c - 'A';

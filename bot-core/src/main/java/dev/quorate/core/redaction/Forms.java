@@ -52,7 +52,8 @@ final class Forms {
         }
     }
 
-    /// With so many bytes before it in the first three; without the characters that belong to its neighbors as well.
+    /// Encodes the secret at offset `before` in a group of three bytes. It leaves out the characters that depend on
+    /// neighboring bytes.
     private static String encoded(String secret, int before, Base64.Encoder encoder) {
         var own = secret.getBytes(StandardCharsets.UTF_8);
         var bytes = new byte[before + own.length];

@@ -16,7 +16,7 @@ final class Keys {
 
     private Keys() {}
 
-    /// To its end, or to the end of the text.
+    /// The key reaches to its end, or to the end of the text.
     static @Nullable Span armored(String text, int at) {
         var body = body(text, at);
         return body < 0 ? null : new Span("key", at, end(text, body));

@@ -35,7 +35,8 @@ public final class Redaction {
         key = new SecretKeySpec(random, "HmacSHA256");
     }
 
-    /// From now on this is never let through: whole, or in base64, in an URL or in JSON. Several lines are each one.
+    /// Hides these secrets from now on: plain, in base64, in a URL and in JSON. Each line of a secret counts as a
+    /// secret.
     public synchronized void learn(Collection<String> secrets) {
         own = own.with(secrets);
     }

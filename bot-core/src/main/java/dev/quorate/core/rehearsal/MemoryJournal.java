@@ -24,7 +24,7 @@ public final class MemoryJournal implements Journal {
     private final MemoryInbox inbox = new MemoryInbox();
     private final MemorySightings sightings = new MemorySightings();
 
-    /// With an outbox and an inbox of its own.
+    /// Returns a store with an outbox and an inbox of its own.
     public Store store() {
         return new Store(this, outbox, inbox, Disk.ENDLESS, Spool.NONE, sightings);
     }

@@ -80,7 +80,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         this(name, size, TODAY, clock);
     }
 
-    /// Of another age: with 2.3.8 it has the v2 API only.
+    /// Simulates another version. 2.3.8 has only the v2 API.
     public SimulatedCluster(ClusterName name, Size size, Version version, Clock clock) {
         this(name, size, version, Diary.none(clock));
     }

@@ -193,7 +193,7 @@ final class SimulatedHost {
         return variables;
     }
 
-    /// Of two files of one name the one in /etc hides the one in /run: their paths sort that way.
+    /// A file in /etc hides one of the same name in /run. Their paths sort that way.
     void reload() {
         loaded.clear();
         var byName = new TreeMap<String, String>();

@@ -21,7 +21,7 @@ public record Checkpoint(long position, String head, String ofRun) {
         this(position, head, "");
     }
 
-    /// Of `412:9f3c2ab1...` or `412:9f3c2ab1...:77b0e1d2...`, with 16 to 64 digits each.
+    /// Parses `412:9f3c2ab1...` or `412:9f3c2ab1...:77b0e1d2...`, with 16 to 64 digits each.
     public static Optional<Checkpoint> of(String text) {
         var match = TEXT.matcher(text);
         return match.matches()

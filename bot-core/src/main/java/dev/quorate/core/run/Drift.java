@@ -51,10 +51,9 @@ public final class Drift {
                 .toList();
     }
 
-    /// Of what is unexplained, that which forbids taking back what was done: another cluster, other members,
-    /// another machine. Whoever gives up after a host has rebooted or another voter has died still takes his
-    /// own learner out; the guard is asked before each of these steps too. Where quorum is lost
-    /// nobody tells who the members are, and the voter that we stopped may be the one it lacks.
+    /// Returns the unexplained differences that forbid an undo: another cluster, other members, another machine. A
+    /// reboot or the death of another voter does not forbid removing our own learner, and the guard checks each such
+    /// step. Without a quorum nobody reports the members, and the voter that we stopped may be the missing one.
     public static List<Fingerprint.Difference> hindering(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var touched = addresses(plan, begun);
         var isLost = isLost(now);

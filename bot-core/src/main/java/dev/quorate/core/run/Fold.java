@@ -210,9 +210,8 @@ final class Fold {
         };
     }
 
-    /// From here on steps are taken back, beginning with the one that may have done something. What cannot be
-    /// taken back is left as it is when that is said again on the way, so that nothing that is gone for good holds
-    /// the cluster.
+    /// Starts to undo steps, beginning with the one that may have had an effect. A second abort skips what cannot be
+    /// undone, so that a host that is gone cannot block the cluster.
     private void turn() {
         if (mark.isBack() && state == RunState.NEEDS_PERSON) {
             leave();

@@ -63,7 +63,7 @@ public record Progress(
         FAILED,
         /// The act was answered with success, and its proof did not come in time.
         ACTED_IN_VAIN,
-        /// On the way back, when nothing could be begun any more: a person said to leave it and all before it.
+        /// The undo could not go on, and a person said to leave this step and all before it.
         GIVEN_UP;
 
         boolean mayHaveActed() {

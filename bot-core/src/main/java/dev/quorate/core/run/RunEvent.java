@@ -20,7 +20,7 @@ public sealed interface RunEvent {
             mirrors = List.copyOf(mirrors);
         }
 
-        /// In one chat only.
+        /// Proposes the plan in one chat only.
         public Proposed(Request request, Place place) {
             this(request, place, List.of());
         }

@@ -59,7 +59,7 @@ record Computed(SortedMap<String, String> environment, List<List<String>> starts
         return word.matches("(?s)[A-Za-z_]\\w*+=.*");
     }
 
-    /// Of a command's first word, what says how to start it and not what.
+    /// Handles the prefixes of a command's first word, which say how to start it.
     static String program(String word) {
         return word.replaceFirst("^[-@:+!|]+", "");
     }
@@ -132,7 +132,7 @@ record Computed(SortedMap<String, String> environment, List<List<String>> starts
             return Optional.of(withoutShell(arguments));
         }
 
-        /// Of `sh -c "... etcd FLAGS"`, etcd and its flags.
+        /// Takes etcd and its flags out of `sh -c "... etcd FLAGS"`.
         private List<String> withoutShell(List<String> arguments) {
             if (arguments.size() < 3
                     || !arguments.getFirst().matches("(.*/)?(ba|da)?sh")

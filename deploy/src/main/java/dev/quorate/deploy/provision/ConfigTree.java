@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /// The units of etcd in a cloud-config, a Container Linux Config, an Ignition or a Butane configuration: what stands
 /// under `systemd`, and the drop-in that `etcd:` compiles to. Files that it writes count too.
 record ConfigTree(String label, JsonNode root) {
-    /// Of the transpiler's section for etcd 3.1, without those of etcd 2 (its `config/types/etcd.go`).
+    /// The keys of the transpiler's section for etcd 3.1, without those of etcd 2 (its `config/types/etcd.go`).
     private static final Set<String> KEYS = Set.of(
             "version",
             "name",

@@ -46,7 +46,7 @@ record HostUnit(String label, String name, List<Part> parts, Map<String, String>
         return paths;
     }
 
-    /// With the variables of those files that it names.
+    /// Returns the unit with the variables of those files that it names.
     HostUnit with(List<EnvironmentFile> files) {
         var all = new HashMap<>(variables);
         environmentFiles()

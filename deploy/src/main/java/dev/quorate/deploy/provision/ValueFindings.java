@@ -33,7 +33,7 @@ record ValueFindings(HostUnit unit, Settings settings) {
         return findings;
     }
 
-    /// By the name it is written with. Options in a variable are words, and count as flags.
+    /// Returns each value by the name it is written with. Options in a variable are words, and count as flags.
     private Map<String, String> values() {
         var values = new TreeMap<>(settings.variables());
         values.remove("ETCD_OPTS");

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class RunList {
     private static final List<String> HEADINGS = List.of("TIME", "RUN", "CLUSTER", "STATE", "ASKED BY", "PLAN");
 
-    /// In place of a state.
+    /// This is shown in place of a state.
     static final String UNREADABLE = "unreadable";
 
     private record Row(List<String> cells, ObjectNode json) {}

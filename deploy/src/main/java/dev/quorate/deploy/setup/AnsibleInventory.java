@@ -27,7 +27,7 @@ final class AnsibleInventory {
     private final Map<String, List<String>> hosts = new LinkedHashMap<>();
     private final Map<String, List<String>> children = new LinkedHashMap<>();
 
-    /// By `HOST NAME`.
+    /// The keys are `HOST NAME`.
     private final Map<String, String> variables = new HashMap<>();
 
     private AnsibleInventory() {}
@@ -105,7 +105,7 @@ final class AnsibleInventory {
                 .toList();
     }
 
-    /// Of a range the first is enough: the cluster names the others. A port there is that of SSH.
+    /// The first host of a range is enough, because the cluster names the others. A port there is that of SSH.
     private String address(String host) {
         return Stream.of("access_ip", "ip", "ansible_host")
                 .map(name -> variables.getOrDefault(host + " " + name, ""))

@@ -21,7 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// From one way in to the whole cluster. Flags come before the variables of etcdctl, and those before this machine.
+/// Finds the whole cluster from one endpoint. Flags come before the variables of etcdctl, and those before this
+/// machine.
 public final class Discovery {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final int MOST_ENDPOINTS = 20;

@@ -26,7 +26,7 @@ public final class LeaderElection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
-    /// So many beats may be lost in a row before the lease is.
+    /// This many heartbeats in a row may be lost before the lease is.
     private static final int BEATS = 5;
 
     private final Store.Postgresql store;
@@ -117,8 +117,8 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    /// Of a bot with nothing under way any more: without it the next one waits for the lease's end. While the store is
-    /// away it is still owed, and given back with the first look that gets an answer.
+    /// Returns the lease of a bot that has nothing under way. Otherwise the next bot would wait for its end. While the
+    /// store is away it is still owed, and given back with the first look that gets an answer.
     public void giveBack(Shift shift) {
         try {
             shift.journal().giveBack();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// From a look at a cluster and a new host to the host's files, or why there are none. Pure.
+/// Makes the files of a new host from a look at the cluster, or says why it cannot. Pure.
 ///
 /// Joining compares peer URLs only and wants unique names, so everybody else is called
 /// by id. A member that was added at the host's address and has never started is the host itself.

@@ -94,7 +94,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .or(() -> new HostGuards(refusals, cluster.seen(), chosen.place()).roomForCopy(cluster.generation()));
     }
 
-    /// Of the chosen one, whose data all others get: what its files take without the two empty log segments.
+    /// The size of the chosen member's files without the two empty log segments. All others get this data.
     private long databaseBytes() {
         return HostGuards.databaseBytes(chosen.place().host().facts().memberBytes());
     }
@@ -173,7 +173,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                         && chosen.end().filter(end -> end.uncommitted() == 0).isPresent());
     }
 
-    /// In its old cluster the mark could be false, so the way back takes the copy.
+    /// The mark could be false in the old cluster, so the undo restores the copy.
     private Step commitLog() {
         var place = chosen.place();
         return new Step(
@@ -366,7 +366,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .orElse("how much of its own log is discarded is not known");
     }
 
-    /// Not what is set aside is called later.
+    /// This differs from the suffix of data that is set aside later.
     private String copySuffix() {
         return Stamp.suffix(cluster.seen()) + "-copy";
     }

@@ -69,7 +69,7 @@ record LostCluster(ClusterState seen) {
                         .isPresent();
     }
 
-    /// Of the endpoints that count as no members.
+    /// Names the endpoints that do not count as members.
     List<String> remarks() {
         return seen.endpoints().stream()
                 .map(view -> view.endpoint().address())
@@ -215,7 +215,7 @@ record LostCluster(ClusterState seen) {
                         : voters().stream().map(this::seat).toList());
     }
 
-    /// By what the members' own databases say: nobody else tells while all are down.
+    /// Decides by what the members' own databases say: nobody else tells while all are down.
     private boolean hasLearner(Address address) {
         return survivors().stream().anyMatch(one -> one.place().address().equals(address) && one.isLearner(seen));
     }
@@ -242,7 +242,7 @@ record LostCluster(ClusterState seen) {
         return new Arithmetic.Seat(id.orElse(MemberId.NOBODY), url, address.value(), true, false);
     }
 
-    /// Of the members that answer, and of what is installed on the hosts.
+    /// The versions of the members that answer, and of what is installed on the hosts.
     SeenVersions ages() {
         var ages = new TreeMap<>(SeenVersions.ofMembers(seen).seen());
         memberHosts()
@@ -252,7 +252,7 @@ record LostCluster(ClusterState seen) {
         return new SeenVersions(ages);
     }
 
-    /// In which forms it is brought back; hosts of which nothing is known are today's.
+    /// The generation of etcd to recover. Unknown hosts count as etcd 3.
     Generation generation() {
         return ages().isAll(Generation.V2) ? Generation.V2 : Generation.V3;
     }

@@ -161,7 +161,7 @@ public final class RemoveMember implements Runbook {
                 : plan(now, member, Optional.empty());
     }
 
-    /// Also by a name that the member list does not know: at an endpoint that is silent and nobody else's.
+    /// A silent endpoint that belongs to no other member counts too. The member list may know it by another name.
     private static boolean mayHaveBeenAsked(PlanContext now, Member member) {
         return now.seen().asked(member)
                 || now.seen().endpoints().stream()

@@ -40,7 +40,7 @@ record EnvironmentTemplate(Refusals refusals, Address at, HostView.UnitFacts uni
                 arguments -> made(settings, List.of(), arguments));
     }
 
-    /// With an ExecStart that has none of these flags, wherever they stand in it.
+    /// Makes the override with an ExecStart that has none of these flags, wherever they stand in it.
     private Overrides.Made fitting(
             Predicate<String> dropped, String what, Function<List<String>, Overrides.Made> made) {
         var arguments = unit.shellText()

@@ -58,7 +58,7 @@ public record EtcdHost(HostView.Reached host, HostView.UnitFacts unit) {
                 .orElse("root");
     }
 
-    /// Of the program that would be started; where it cannot be told, the oldest that we know.
+    /// The version of the program that would be started; where it cannot be told, the oldest that we know.
     public Version version() {
         return host.facts().etcdVersion().orElse(new Version(3, 4, 0));
     }

@@ -119,8 +119,7 @@ public final class HostGuards {
                                 + " then ask again."));
     }
 
-    /// On whatever host, in whatever directory: one of ours in /etc would also hide the one that we write to
-    /// /run.
+    /// Checks every host and directory: a drop-in of ours in /etc would hide the one that we write to /run.
     private Optional<Refusal> leftover() {
         return seen.hosts().stream()
                 .flatMap(one -> one.unit().stream()

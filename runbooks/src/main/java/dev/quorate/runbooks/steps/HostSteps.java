@@ -303,8 +303,8 @@ public final class HostSteps {
                 30);
     }
 
-    /// So that a boot does not bring back a member that the cluster has removed. Before the unit is masked:
-    /// a mask until the next boot hides whether a boot would start it.
+    /// Keeps a boot from bringing back a removed member. It must come before the mask, which hides whether a boot would
+    /// start the unit.
     public static Step disable(EtcdHost place, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();

@@ -62,7 +62,7 @@ public record MildCures(Refusals refusals, ClusterState seen) {
                                 .instead(seen, host, "`recover cluster from " + host.address() + "`")));
     }
 
-    /// Of one that runs, only what keeps the others from talking to it.
+    /// For a member that runs, this names only what keeps the others from talking to it.
     private Optional<Diagnosis> cause(HostView.Reached host) {
         return host.unit()
                 .flatMap(unit -> unit.activeState().equals("active")

@@ -38,7 +38,7 @@ public record Overrides(String path, String content, Optional<Companion> compani
 
     public record Unfit(Refusal no) implements Made {}
 
-    /// To join a cluster as a new member.
+    /// The settings to join a cluster as a new member.
     public static Made joining(Refusals refusals, EtcdHost place, Bootstrap bootstrap, String stamp) {
         var at = place.address();
         var unit = place.unit();
@@ -67,7 +67,7 @@ public record Overrides(String path, String content, Optional<Companion> compani
                 : made;
     }
 
-    /// To start alone from the data that is there.
+    /// The settings to start alone from the data that is there.
     public static Made standingAlone(Refusals refusals, EtcdHost place, String stamp) {
         var at = place.address();
         var unit = place.unit();

@@ -64,7 +64,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                         HostView.Reached::address, host -> host.facts().hostName()));
     }
 
-    /// With the comparison of data as its last step, where more than one voter is left to compare.
+    /// Makes the plan with the comparison of data as its last step, where more than one voter is left to compare.
     public Plan plan(String title, List<HostFocus> places, List<String> words, List<Step> changes) {
         var steps = new ArrayList<>(changes);
         var healthy = forecast(changes).last().healthy();
@@ -197,8 +197,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                 .findFirst();
     }
 
-    /// Also for one that does not lead now and may by then: who leads changes by itself, and a member that
-    /// leads is not removed.
+    /// Covers a member that does not lead yet, too. The lead changes by itself, and a leader is never removed.
     public Step moveLeaderFrom(Member leader) {
         var to = heirOf(leader).orElseThrow();
         return new Step(

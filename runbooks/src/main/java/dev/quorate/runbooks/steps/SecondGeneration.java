@@ -6,21 +6,21 @@ import dev.quorate.core.cluster.Version;
 public final class SecondGeneration {
     private SecondGeneration() {}
 
-    /// Of members that answer.
+    /// The warning for members that answer.
     public static String ofMembers(Version version) {
         return "the members run etcd " + version + ", so this plan takes the v2 forms: `etcdctl backup` on a member's"
                 + " host for a snapshot, which etcd 2 cannot make; a voter for a learner, which etcd 2 does not have;"
                 + " and a leader is stopped where its lead would be moved";
     }
 
-    /// Of a cluster of which only hosts are left.
+    /// The warning for a cluster of which only hosts are left.
     public static String ofHosts(Version version) {
         return "the hosts have etcd " + version
                 + ", so this plan takes the v2 forms: `etcdctl backup` beside the copies,"
                 + " and a voter for a learner, which etcd 2 does not have";
     }
 
-    /// Of hosts that are only started.
+    /// The warning for hosts that are only started.
     public static String ofStoppedHosts(Version version) {
         return "the hosts have etcd " + version
                 + ", so this plan takes the v2 forms: whether a member is healthy is a read"

@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// As whom the person behind a process logged in, before `sudo` or `su` made them somebody else. The kernel keeps it
-/// (`loginuid`) where PAM has told it; else sudo leaves it in the environment, which only root and the same user can
-/// read.
+/// Finds the user as whom the owner of a process logged in, before `sudo` or `su`. The kernel keeps it (`loginuid`)
+/// where PAM has told it; else sudo leaves it in the environment, which only root and the same user can read.
 ///
 /// - `processes`: `/proc`
 record FirstLogin(Path processes) {

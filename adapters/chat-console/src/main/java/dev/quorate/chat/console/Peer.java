@@ -32,7 +32,7 @@ record Peer(String user, boolean root, Optional<String> login) {
         return new Peer(user.getName(), user.equals(root));
     }
 
-    /// With the login behind the process at the other end, if that can be told.
+    /// Returns this peer with the login behind the process at the other end, if that can be told.
     Peer in(OptionalLong process) {
         return process.isEmpty()
                 ? this

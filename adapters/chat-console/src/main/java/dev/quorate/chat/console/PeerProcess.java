@@ -18,7 +18,7 @@ final class PeerProcess {
     private static final Path OUR_FILES = Path.of("/proc/self/fd");
     private static final Path UNIX_SOCKETS = Path.of("/proc/net/unix");
 
-    /// In the columns Flags and Inode.
+    /// These describe the columns Flags and Inode.
     private static final String LISTENING = "00010000";
 
     private static final String NOT_ACCEPTED = "0";
@@ -30,7 +30,7 @@ final class PeerProcess {
         this.socket = socket;
     }
 
-    /// Of the connection that was accepted last; empty if it cannot be told.
+    /// Returns the process of the connection that was accepted last; empty if it cannot be told.
     synchronized OptionalLong accepted() {
         try {
             var now = inodes();
@@ -45,7 +45,7 @@ final class PeerProcess {
         }
     }
 
-    /// Of the accepted ends at our path.
+    /// Returns the inodes of the accepted ends at our path.
     private Set<String> inodes() throws IOException {
         var inodes = new HashSet<String>();
         for (var line : Files.readAllLines(UNIX_SOCKETS)) {

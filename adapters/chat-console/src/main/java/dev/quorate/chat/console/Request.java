@@ -18,7 +18,7 @@ sealed interface Request {
     /// What could the typed text become?
     record Complete(String typed) implements Request {}
 
-    /// Not a request; `why` is a whole sentence.
+    /// The line is no request. `why` is a whole sentence.
     record Unclear(String why) implements Request {}
 
     static Request of(String line) {

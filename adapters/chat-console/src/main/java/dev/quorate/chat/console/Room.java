@@ -58,7 +58,7 @@ final class Room {
         inside.stream().filter(other -> other != speaker).forEach(other -> other.put(posted.json()));
     }
 
-    /// From here on it gets every line; before that the welcome, and what it has missed since the line `after`.
+    /// Sends the welcome, the lines missed since the line `after`, and from then on every line.
     synchronized void join(Outbox outbox, String welcome, Optional<Long> after) {
         outbox.put(welcome);
         if (after.isEmpty() && !backlog.isEmpty()) {

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 /// What Linux tells of the other end of a socket and Java does not.
 @SuppressWarnings("restricted")
 final class SystemCalls {
-    /// From socket(7) and asm-generic/socket.h.
+    /// These numbers come from socket(7) and asm-generic/socket.h.
     private static final int SOL_SOCKET = 1;
 
     private static final int SO_PEERCRED = 17;

@@ -118,7 +118,7 @@ public final class Directory {
         };
     }
 
-    /// Not remembered: the next question is asked again.
+    /// This is not cached, so the next question is asked again.
     private static final class Unanswered extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -130,7 +130,7 @@ public final class Directory {
         }
     }
 
-    /// By the clock that is handed in, which may be turned by hand.
+    /// Entries expire by the given clock, which tests can turn.
     private static Cache<String, Optional<JsonNode>> cache(Clock clock) {
         return Caffeine.newBuilder()
                 .maximumSize(MOST)

@@ -36,7 +36,7 @@ public final class Examination {
     private final Set<String> guilds;
     private final List<Finding> findings = new ArrayList<>();
 
-    /// Of each server that the bot is in: the server, and the bot as its member.
+    /// Holds each server that the bot is in, and the bot's membership there.
     private final Map<String, JsonNode> servers = new HashMap<>();
 
     private final Map<String, JsonNode> selves = new HashMap<>();

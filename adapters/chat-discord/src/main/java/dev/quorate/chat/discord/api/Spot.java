@@ -18,13 +18,13 @@ public record Spot(String channel, Kind kind, String at, String user) {
 
     /// How it was said.
     public enum Kind {
-        /// In a message at the top level of the channel.
+        /// It was said in a message at the top level of the channel.
         TOP("top"),
-        /// In a thread, or by a click on a message that has one or may have.
+        /// It was said in a thread, or by a click on a message that has one or may have.
         THREAD("in"),
-        /// By a slash command, which leaves no message.
+        /// It was said by a slash command, which leaves no message.
         COMMAND("cmd"),
-        /// In a conversation with the bot alone.
+        /// It was said in a conversation with the bot alone.
         DIRECT("dm");
 
         private final String word;

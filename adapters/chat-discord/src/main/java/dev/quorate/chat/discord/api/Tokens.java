@@ -50,7 +50,7 @@ public final class Tokens {
         }
     }
 
-    /// Of an interaction that came from there and was acknowledged: before that Discord takes nothing by its token.
+    /// Keeps the token of an acknowledged interaction. Discord does not accept the token earlier.
     public void keep(Spot spot, String application, String token) {
         passes.put(new Ear(spot.channel(), spot.user()), new Pass(application, new Token(token)));
     }

@@ -34,7 +34,7 @@ final class Markdown {
         return text.toString();
     }
 
-    /// At most so long as it is posted, which is never shorter than what is read; a line that is cut says so.
+    /// Returns at most `most` characters, markup included. A line that is cut says so.
     static String of(Line line, int most) {
         var text = of(line.within(most));
         var length = Math.min(line.length(), most);

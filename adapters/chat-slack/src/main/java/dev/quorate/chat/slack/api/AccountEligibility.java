@@ -79,7 +79,7 @@ final class AccountEligibility {
                 "Say it again in a minute; if it stays so, ask whoever runs the bot for `quorate check`.");
     }
 
-    /// In our organization, and still in one of its workspaces.
+    /// A colleague is in our organization, and still in one of its workspaces.
     private static boolean isColleague(User user, Directory.Home home) {
         var grid = user.getEnterpriseUser();
         return grid != null

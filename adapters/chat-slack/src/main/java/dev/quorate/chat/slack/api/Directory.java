@@ -132,7 +132,7 @@ public final class Directory {
         users.invalidate(user);
     }
 
-    /// Not remembered: the next question is asked again.
+    /// This is not cached, so the next question is asked again.
     private static final class Unanswered extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -234,7 +234,7 @@ public final class Directory {
         }
     }
 
-    /// By the clock that is handed in, which may be turned by hand.
+    /// Entries expire by the given clock, which tests can turn.
     private static <T> Cache<String, T> cache(Clock clock) {
         return Caffeine.newBuilder()
                 .maximumSize(MOST)

@@ -168,7 +168,7 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
                 : Advice.of(error, name, this::isServed);
     }
 
-    /// By the plainest question that there is.
+    /// Finds out with the simplest call that Slack has.
     private boolean isServed() {
         try {
             return slack.methods()

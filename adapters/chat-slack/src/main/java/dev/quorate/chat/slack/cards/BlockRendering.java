@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /// What is told, in Block Kit.
 public final class BlockRendering extends SheetRendering<Message> {
-    /// Of lines that share a message: far below every limit, also where blocks hold more characters than its text.
+    /// Limits the lines that share a message. It is far below Slack's limits, even if blocks hold more than the text.
     private static final int SHARED_CHARACTERS = 2_400;
 
     private static final int SHARED_BLOCKS = 30;

@@ -10,12 +10,12 @@ final class MessageLimits {
     static final int MESSAGE = 8_000;
     static final int HEADER = 150;
 
-    /// Of a plan in a modal, in characters and in bytes of JSON; Slack takes 250,000 bytes of a view.
+    /// The size of a plan in a modal, in characters and in bytes of JSON; Slack takes 250,000 bytes of a view.
     static final int MODAL = 60_000;
 
     static final int MODAL_BYTES = 200_000;
 
-    /// Of what is not a card.
+    /// The budget of messages other than cards.
     static final Budget SHEET = new Budget(MESSAGE, 2_500, 5_200);
 
     private MessageLimits() {}

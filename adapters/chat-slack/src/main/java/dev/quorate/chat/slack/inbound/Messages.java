@@ -67,7 +67,7 @@ final class Messages {
         return new People.Account(Spot.CHAT, user);
     }
 
-    /// By a person, now.
+    /// Whether a person has just written it.
     private boolean isWritten(JsonObject event) {
         return WRITTEN.contains(Field.text(event, "subtype"))
                 && !event.has("bot_id")

@@ -45,7 +45,7 @@ final class Requests extends Handler.Abstract {
         this.signature = signature;
     }
 
-    /// From now on requests are heard.
+    /// Starts to accept requests.
     void open(Intake into) {
         intake = Optional.of(into);
     }

@@ -122,7 +122,7 @@ public record Surfaces(WebApi api, Menus menus, MessageHandler handler, Aside as
         return payload.has(name + "_id") ? at(payload, name + "_id") : at(payload, name + ".id");
     }
 
-    /// Of a list its first; an empty text where there is none.
+    /// Returns the text at this path, or an empty one. A list counts as its first element.
     private static String at(JsonObject json, String path) {
         var names = path.split("\\.", 2);
         if (names.length == 1) {
