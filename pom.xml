@@ -56,7 +56,7 @@
     -->
     <!-- Processes that run the tests of a module, each a class at a time. -->
     <test.forks>1</test.forks>
-    <test.compilers>1</test.compilers>
+    <test.compilers>4</test.compilers>
     <test.groups/>
     <test.excludedGroups>lab,flavors,crash,long</test.excludedGroups>
     <!--
@@ -533,7 +533,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- The default collector's threads and the second compiler take the processors from tests that end within minutes. -->
+            <!-- The other collector's threads take a fifth of the processors' time from the tests. -->
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!-- Every class is looked at, whatever its name: with the default patterns a test with an unusual name never ran. -->
@@ -596,7 +596,7 @@
                   <banDuplicateClasses>
                     <findAllDuplicates>true</findAllDuplicates>
                     <ignoreClasses>
-                      <!-- Rooms and their tests both mark their packages, and `mvn test` hands on tests as a folder, unpicked. -->
+                      <!-- Main code and tests both mark their packages, and `mvn test` hands on tests as a folder, unpicked. -->
                       <ignoreClass>dev.quorate.core.*.package-info</ignoreClass>
                       <ignoreClass>dev.quorate.chat.discord.package-info</ignoreClass>
                       <ignoreClass>dev.quorate.chat.discord.*.package-info</ignoreClass>
@@ -634,6 +634,8 @@
       <properties>
         <lint.main>-proc:none</lint.main>
         <lint.test>-proc:none</lint.test>
+        <!-- Java's second compiler pays only in the slow tests, which take half as long with it. -->
+        <test.compilers>1</test.compilers>
         <test.excludedGroups>lab,flavors,long,crash,slow</test.excludedGroups>
       </properties>
     </profile>
@@ -679,6 +681,7 @@
       <id>lab</id>
       <properties>
         <test.groups>lab</test.groups>
+        <test.compilers>1</test.compilers>
         <!-- What waits for minutes, or tells a story again on another kind of host: with -Dtest.excludedGroups= they are run too. -->
         <test.excludedGroups>patient</test.excludedGroups>
         <test.mustExist>false</test.mustExist>
@@ -707,7 +710,6 @@
       <id>long</id>
       <properties>
         <test.groups>long</test.groups>
-        <test.compilers>4</test.compilers>
         <test.excludedGroups/>
         <test.mustExist>false</test.mustExist>
       </properties>

@@ -94,13 +94,11 @@ final class FreshMachineTest {
         program("deploy/etcd-binary", "echo /bin/true");
         program("deploy/demo", "exit 0");
         program("deploy/lab", "[ \"$3\" != bash ] || { shift 2; exec \"$@\"; }");
-        program("deploy/proof", "echo round $2; [ $2 != 2 ]");
+        program("deploy/proof", "echo lost; exit 1");
         program("deploy/first-run", "echo installed");
         var ended = run("test");
         assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.said())
-                .contains("round 1\nround 2\nround 3\nround 4\ninstalled\n")
-                .endsWith("\n5 passed, 1 failed\n");
+        assertThat(ended.said()).contains("lost\ninstalled\n").endsWith("\n5 passed, 1 failed\n");
     }
 
     @Test

@@ -15,6 +15,16 @@ final class Await {
     }
 
     static <T> T found(String what, Duration within, Look<Optional<T>> look) throws InterruptedException {
+        return found(what, within, LOOK_AGAIN, look);
+    }
+
+    /// For a state that lasts. It looks less often, which leaves the processors to etcd and the bot.
+    static void settles(String what, Duration within, Look<Boolean> sign) throws InterruptedException {
+        found(what, within, Duration.ofMillis(100), () -> sign.get() ? Optional.of(true) : Optional.empty());
+    }
+
+    private static <T> T found(String what, Duration within, Duration pause, Look<Optional<T>> look)
+            throws InterruptedException {
         var end = System.nanoTime() + within.toNanos();
         while (true) {
             var found = look.get();
@@ -24,7 +34,7 @@ final class Await {
             if (System.nanoTime() > end) {
                 throw new AssertionError("within " + within.toSeconds() + " s there was no sign of: " + what);
             }
-            Thread.sleep(LOOK_AGAIN);
+            Thread.sleep(pause);
         }
     }
 

@@ -41,7 +41,7 @@ final class Lab {
     static void renew() throws InterruptedException {
         lab("down");
         lab("up", String.valueOf(HOSTS), "--discovery");
-        Await.holds("three healthy voters", LONG, Etcd::isHealthy);
+        Await.settles("three healthy voters", LONG, Etcd::isHealthy);
     }
 
     /// New hosts, with these choices of `deploy/lab up`. They meet by discovery unless one is `--static`.
@@ -73,7 +73,7 @@ final class Lab {
 
     /// If host 2 led, the others have elected somebody by then.
     static void awaitSurvivors() throws InterruptedException {
-        Await.holds("a leader among the survivors", LONG, () -> Etcd.leads(1) || Etcd.leads(3));
+        Await.settles("a leader among the survivors", LONG, () -> Etcd.leads(1) || Etcd.leads(3));
     }
 
     static void heal() throws InterruptedException {
