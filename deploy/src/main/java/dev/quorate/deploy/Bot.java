@@ -194,7 +194,7 @@ final class Bot {
         opened.push(thread::interrupt);
     }
 
-    /// People sit at the consoles of several bots; at the only bot's nobody is left to write letters to.
+    /// People sit at the consoles of several bots; at the only bot's nobody is left to write outbox entries to.
     private ChatPort shared(ConsoleChat console) {
         return store.lease().isPresent() ? new ChatPort.Shared(console) : console;
     }

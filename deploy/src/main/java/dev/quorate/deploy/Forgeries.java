@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks for what somebody wrote into the database past the bots. The log has each case; the rooms are told once, and
-/// again if it goes on for an hour: whoever can write there could otherwise fill them.
+/// Looks for rows that no bot wrote. The log has each case. The rooms are told at most once an hour, so that a forger
+/// cannot flood them.
 final class Forgeries {
     private static final Logger LOG = LoggerFactory.getLogger(Forgeries.class);
     private static final Duration QUIET = Duration.ofHours(1);

@@ -28,10 +28,10 @@ final class StandbyListener implements AutoCloseable {
         consoles = configuration.chats().console().stream()
                 .map(console -> new ConsoleStandby(configuration, console, store, leader, clock))
                 .toList();
-        var signposts = new EndpointChooser(configuration.clusters().stream()
+        var endpoints = new EndpointChooser(configuration.clusters().stream()
                 .map(cluster -> cluster.inventory())
                 .toList());
-        var ties = new Ties(store, configuration.people()::approvers, signposts::via, clock);
+        var ties = new Ties(store, configuration.people()::approvers, endpoints::via, clock);
         services = new Connecting(configuration.chats().services(), ties).standingBy();
     }
 

@@ -92,10 +92,11 @@ final class WitnessTest {
                     .toList();
             assertThat(told).extracting(ScriptedChat.Told::place).containsExactly(new Place("console:audit", ""));
             var line = told.getFirst().notice().text();
-            var letters = journal.store().outbox().waiting("slack", 0, 100);
-            assertThat(letters)
+            var outboxEntries = journal.store().outbox().waiting("slack", 0, 100);
+            assertThat(outboxEntries)
                     .extracting(OutboxEntry::outgoing)
-                    .extracting(letter -> letter.place() + " " + letter.notice().text())
+                    .extracting(outboxEntry ->
+                            outboxEntry.place() + " " + outboxEntry.notice().text())
                     .containsExactly(new Place("slack:C0AUDIT", "") + " " + line);
             console.await(_ -> !log.isEmpty(), SOON);
             assertThat(log).containsExactly(line);

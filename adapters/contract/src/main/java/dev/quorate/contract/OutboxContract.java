@@ -95,7 +95,7 @@ public abstract class OutboxContract {
     }
 
     @Test
-    void chats_do_not_see_each_other_s_letters_and_memos() {
+    void chats_do_not_see_each_other_s_entries_and_memos() {
         var outbox = store().outbox();
         outbox.put(START, List.of(said("for slack"), new Outgoing(DISCORD, new Notice.Answered("for discord"))));
         var numbers = numbers(outbox);
@@ -136,7 +136,7 @@ public abstract class OutboxContract {
     }
 
     @Test
-    void an_event_and_its_letters_are_written_together_in_order_with_the_others() {
+    void an_event_and_its_outbox_entries_are_written_together_in_order_with_the_others() {
         var store = store();
         store.outbox().put(START, List.of(said("before")));
         store.journal().append(RUN, 0, START, samples.proposed(), _ -> List.of(said("the card"), said("its line")));
@@ -147,7 +147,7 @@ public abstract class OutboxContract {
     }
 
     @Test
-    void the_letters_of_an_event_that_is_refused_are_not_written() {
+    void the_outbox_entries_of_an_event_that_is_refused_are_not_written() {
         var store = store();
         store.journal().append(RUN, 0, START, samples.proposed());
         assertThatThrownBy(() -> store.journal()

@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.java_websocket.server.WebSocketServer;
 
-/// A server of WebSockets on the loopback from which everything that is sent leaves. The library's own server can
-/// forget to write: a message that is sent in the moment in which its selector has found nothing more to write lies
-/// there until the next one (about 1 in 20,000 with two cores), and its client is blamed for answering late.
+/// A WebSocket server on loopback that always flushes. The library's server can miss a message that is sent just as its
+/// selector finds nothing to write (about 1 in 20,000 on two cores). That message waits for the next one, and the
+/// client seems to answer late.
 public abstract class PromptServer extends WebSocketServer {
     private static final Duration AT_MOST = Duration.ofMillis(20);
     private static final Duration FOR_START = Duration.ofSeconds(10);

@@ -22,15 +22,15 @@ final class Dialer implements AutoCloseable {
     private static final long LONGEST_MILLIS = 2000;
 
     private final Trust trust;
-    private final ExecutorService lanes;
+    private final ExecutorService executor;
     private final EventLoops shared;
     private final EventLoopGroup loops;
 
-    Dialer(Trust trust, ExecutorService lanes, EventLoops shared) {
+    Dialer(Trust trust, ExecutorService executor, EventLoops shared) {
         this.shared = shared;
         this.loops = shared.take();
         this.trust = trust;
-        this.lanes = lanes;
+        this.executor = executor;
     }
 
     /// A bare channel, for the calls that jetcd's client gets wrong. Nothing is connected before the first
@@ -43,8 +43,8 @@ final class Dialer implements AutoCloseable {
         var builder = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
                 .eventLoopGroup(loops)
                 .channelType(NioSocketChannel.class)
-                .executor(lanes)
-                .offloadExecutor(lanes)
+                .executor(executor)
+                .offloadExecutor(executor)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis(connectWithin))
                 // Members are dialed directly, whatever proxy the runtime was told to use for the web.
                 .proxyDetector(_ -> null)
@@ -63,7 +63,7 @@ final class Dialer implements AutoCloseable {
                 .target("dns:///" + authority(endpoint))
                 .authority(authority(endpoint))
                 .loadBalancerPolicy("pick_first")
-                .executorService(lanes)
+                .executorService(executor)
                 .waitForReady(false)
                 .connectTimeout(connectWithin)
                 // etcd answers pings without calls with GOAWAY too_many_pings.

@@ -25,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Today's members are asked for their version by nobody: they answer gRPC at once. What a member speaks is
 /// remembered until it speaks otherwise, for an upgrade changes it.
 public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
-    /// Asking a member for its generation may take this share of a call's deadline. Earlier looks have nearly always
-    /// answered that.
+    /// Asking a member for its generation may take this share of a call's deadline. Earlier looks have nearly
+    /// always answered that.
     private static final int SHARE = 4;
 
     private final GrpcEtcd today;
@@ -38,8 +38,8 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         old = new HttpEtcd(access, clock);
     }
 
-    /// Uses the API that the endpoint spoke last. Only an answer that does not fit makes it ask again, because a silent
-    /// endpoint would use up the whole deadline.
+    /// Uses the API that the endpoint spoke last. Only an answer that does not fit makes it ask again, because
+    /// a silent endpoint would use up the whole deadline.
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
         var time = new Time(deadline);

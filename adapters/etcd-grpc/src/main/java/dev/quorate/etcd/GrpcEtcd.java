@@ -18,7 +18,7 @@ import java.util.List;
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every look and call has a connection of its
 /// own.
 final class GrpcEtcd implements EtcdPort, AutoCloseable {
-    private final Lanes lanes;
+    private final CallThreads calling;
     private final Dialer dialer;
     private final Look look;
     private final Hashing hashing;
@@ -28,8 +28,8 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final SnapshotShelf shelf;
 
     GrpcEtcd(EtcdAccess access, Clock clock) {
-        lanes = new Lanes("etcd-", clock);
-        dialer = new Dialer(new Trust(access.tls()), lanes.threads(), access.loops());
+        calling = new CallThreads("etcd-", clock);
+        dialer = new Dialer(new Trust(access.tls()), calling.threads(), access.loops());
         shelf = new SnapshotShelf(access.snapshotDirectory());
         var logins = new Logins(access.login());
         look = new Look(dialer, logins);
@@ -41,7 +41,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
-        return lanes.look(endpoint, deadline, began -> {
+        return calling.look(endpoint, deadline, began -> {
             try {
                 return began.answered(look.at(endpoint, deadline));
             } catch (StatusRuntimeException | Trust.Unusable e) {
@@ -52,19 +52,19 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return lanes.within(deadline, () -> hashing.at(endpoint, revision, deadline))
+        return calling.within(deadline, () -> hashing.at(endpoint, revision, deadline))
                 .orElseGet(() -> new DataHash.Failed(WhySilent.late(deadline).clause()));
     }
 
     @Override
     public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return lanes.within(deadline, () -> history.has(change, endpoint, deadline))
+        return calling.within(deadline, () -> history.has(change, endpoint, deadline))
                 .orElse(Shared.UNKNOWN);
     }
 
     @Override
     public StoredMembers members(Url endpoint, Duration deadline) {
-        return lanes.within(deadline, () -> storedList.at(endpoint, deadline))
+        return calling.within(deadline, () -> storedList.at(endpoint, deadline))
                 .orElseGet(
                         () -> new StoredMembers.Unread(WhySilent.late(deadline).clause()));
     }
@@ -86,7 +86,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public void close() {
-        lanes.close();
+        calling.close();
         dialer.close();
     }
 }

@@ -21,18 +21,18 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     private final Clock clock;
     private final Optional<EtcdAccess.Login> login;
     private final Trust trust;
-    private final Lanes lanes;
+    private final CallThreads calling;
 
     HttpEtcd(EtcdAccess access, Clock clock) {
         this.clock = clock;
         login = access.login();
         trust = new Trust(access.tls());
-        lanes = new Lanes("etcd-v2-", clock);
+        calling = new CallThreads("etcd-v2-", clock);
     }
 
     /// Empty where no etcd says so in time.
     Optional<SaidVersion> version(Url endpoint, Duration deadline) {
-        return lanes.within(deadline, () -> {
+        return calling.within(deadline, () -> {
                     try (var line = line(endpoint, deadline)) {
                         return SaidVersion.of(line.get("/version"));
                     } catch (IOException | Trust.Unusable e) {
@@ -44,7 +44,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
-        return lanes.look(endpoint, deadline, began -> {
+        return calling.look(endpoint, deadline, began -> {
             try (var line = line(endpoint, deadline)) {
                 return began.answered(new HttpLook(line, clock, deadline).seen());
             } catch (HttpLook.Nothing nothing) {
@@ -58,7 +58,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     /// The v2 API cannot read the past: this is of what the member has now.
     @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return lanes.within(deadline, () -> {
+        return calling.within(deadline, () -> {
                     try (var line = line(endpoint, deadline)) {
                         return HttpKeys.hash(line, revision);
                     } catch (IOException | Trust.Unusable e) {
@@ -101,11 +101,11 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public void close() {
-        lanes.close();
+        calling.close();
     }
 
     private Outcome sent(EtcdCall call, String method, String path, String body, Url via, Duration deadline) {
-        return lanes.within(deadline, () -> {
+        return calling.within(deadline, () -> {
                     try (var line = line(via, deadline)) {
                         return HttpReplies.of(line.send(method, path, body), call);
                     } catch (IOException e) {
@@ -118,7 +118,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     }
 
     private HttpLine line(Url endpoint, Duration deadline) {
-        return HttpLine.to(endpoint, trust, login, lanes.threads(), deadline);
+        return HttpLine.to(endpoint, trust, login, calling.threads(), deadline);
     }
 
     private static String body(Url peerUrl) {

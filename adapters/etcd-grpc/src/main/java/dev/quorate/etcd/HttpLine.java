@@ -37,13 +37,13 @@ final class HttpLine implements AutoCloseable {
     }
 
     static HttpLine to(
-            Url endpoint, Trust trust, Optional<EtcdAccess.Login> login, ExecutorService lanes, Duration within) {
+            Url endpoint, Trust trust, Optional<EtcdAccess.Login> login, ExecutorService executor, Duration within) {
         var builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 // Members are asked directly, whatever proxy the runtime was told to use for the web.
                 .proxy(HttpClient.Builder.NO_PROXY)
-                .executor(lanes)
+                .executor(executor)
                 .connectTimeout(within);
         if (endpoint.scheme().equals("https")) {
             builder.sslContext(((JdkSslContext) trust.context()).context());

@@ -73,8 +73,8 @@ final class SnapshotShelf {
         }
     }
 
-    /// The record on the same disk goes before: no run goes on without it. A run is only begun where there is room, and
-    /// of that a snapshot may take half.
+    /// The record on the same disk goes before: no run goes on without it. A run is only begun where there is
+    /// space, and of that a snapshot may take half.
     static boolean isLeft(Disk.Room room) {
         return room.freeBytes() >= room.neededBytes() / 2;
     }

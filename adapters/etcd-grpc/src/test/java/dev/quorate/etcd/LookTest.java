@@ -132,8 +132,8 @@ final class LookTest {
     @Test
     void something_else_on_the_port_is_silent_and_is_not_taken_for_etcd() throws IOException {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var lane = Executors.newVirtualThreadPerTaskExecutor()) {
-            lane.execute(() -> answerLikeAWebServer(server));
+                var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            executor.execute(() -> answerLikeAWebServer(server));
             assertThat(etcd.look(new Url("http", "127.0.0.1", server.getLocalPort()), DEADLINE))
                     .isInstanceOfSatisfying(EndpointView.Silent.class, silent -> {
                         assertThat(silent.kind()).isEqualTo(Silence.OTHER);
@@ -147,8 +147,8 @@ final class LookTest {
     }
 
     private List<EndpointView> together(List<Url> endpoints) {
-        try (var lanes = Executors.newVirtualThreadPerTaskExecutor()) {
-            return lanes
+        try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            return executor
                     .invokeAll(endpoints.stream()
                             .<Callable<EndpointView>>map(endpoint -> () -> etcd.look(endpoint, DEADLINE))
                             .toList())

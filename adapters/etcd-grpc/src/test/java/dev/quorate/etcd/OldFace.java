@@ -33,7 +33,7 @@ final class OldFace implements AutoCloseable {
     private static final List<String> HEADERS =
             List.of("X-Etcd-Cluster-Id", "X-Etcd-Index", "X-Raft-Index", "X-Raft-Term");
 
-    private final ExecutorService lanes = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpClient client = HttpClient.newHttpClient();
     private final HttpServer server;
     private final String scheme;
@@ -48,7 +48,7 @@ final class OldFace implements AutoCloseable {
         this.scheme = scheme;
         this.behind = behind;
         this.version = version;
-        server.setExecutor(lanes);
+        server.setExecutor(executor);
         server.createContext("/", this::answer);
         server.start();
     }
@@ -104,7 +104,7 @@ final class OldFace implements AutoCloseable {
         thaw.countDown();
         server.stop(0);
         client.shutdownNow();
-        lanes.shutdownNow();
+        executor.shutdownNow();
     }
 
     private static InetSocketAddress loopback() {

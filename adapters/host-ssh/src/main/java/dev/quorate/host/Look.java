@@ -120,8 +120,8 @@ final class Look {
         return briefly(host, link, focus, deadline).orElseGet(() -> wholly(host, link, unit, focus, deadline, start));
     }
 
-    /// Checks again what a recent whole look of this run saw, and searches for nothing. A look that somebody plans on
-    /// is always whole: a second ago the disk may have had room.
+    /// Checks again what a recent whole look of this run saw, and searches for nothing. A look that somebody
+    /// plans on is always whole: a second ago the disk may have had space.
     private Optional<HostView> briefly(Address host, Link link, Optional<HostFocus> focus, Deadline deadline) {
         return focus.filter(_ -> isYoung(host))
                 .flatMap(this::after)

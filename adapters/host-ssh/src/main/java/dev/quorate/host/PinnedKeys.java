@@ -141,8 +141,8 @@ final class PinnedKeys extends OpenSSHKnownHosts {
                     : Stream.empty();
         }
 
-        /// Covers certificates too: those of a revoked authority, and those of a revoked key. A line without a port is
-        /// about all ports of the host.
+        /// Covers certificates too: those of a revoked authority, and those of a revoked key. A line without a
+        /// port is about all ports of the host.
         boolean forbids(String host, int port, PublicKey shown) {
             return (isAbout(host) || (port != DEFAULT_PORT && isAbout("[" + host + "]:" + port)))
                     && keys(shown).anyMatch(key::equals);

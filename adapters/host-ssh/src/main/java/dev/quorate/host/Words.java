@@ -3,9 +3,8 @@ package dev.quorate.host;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/// What may stand as an argument of a script. Quoting already keeps a value in its place; these grammars
-/// keep out what would be harmless to the shell and not to the command behind it: options, patterns, ways
-/// upwards.
+/// Validates the arguments of scripts. Quoting already protects the shell. These rules protect the command from
+/// options, patterns and paths that lead upwards.
 final class Words {
     private static final int LONGEST_UNIT = 200;
     private static final int LONGEST_PATH = 1000;

@@ -89,9 +89,9 @@ final class OutboxTables {
         rows.execute();
     }
 
-    /// Reserves `count` new numbers and returns the one before the first. Chats know a message again by the number of
-    /// its outbox entry, and the count can fall back: a replica takes over that lacks the last seconds, or a copy is
-    /// restored. Time goes on, so numbers keep up with it.
+    /// Reserves `count` new numbers and returns the one before the first. Chats know a message again by the
+    /// number of its outbox entry, and the count can fall back: a replica takes over that lacks the last
+    /// seconds, or a copy is restored. Time goes on, so numbers keep up with it.
     private static long taken(Handle transaction, Instant at, int count) {
         transaction
                 .createUpdate("""

@@ -22,7 +22,7 @@ final class RecordTables implements Journal {
     private final Signatures signatures;
     private final Door door;
     private final RunTables runs;
-    private final OutboxTables letters;
+    private final OutboxTables outboxEntries;
     private final DeliveryTable deliveries;
     private final SealTable seals;
     /// Up to here nobody but bots wrote the record.
@@ -32,9 +32,9 @@ final class RecordTables implements Journal {
         this.database = database;
         this.signatures = signatures;
         this.door = door;
-        this.letters = new OutboxTables(database, signatures);
+        this.outboxEntries = new OutboxTables(database, signatures);
         this.deliveries = new DeliveryTable(database, signatures);
-        this.runs = new RunTables(database, letters, signatures, deliveries::latest);
+        this.runs = new RunTables(database, outboxEntries, signatures, deliveries::latest);
         this.seals = new SealTable(database, signatures);
     }
 
@@ -51,7 +51,7 @@ final class RecordTables implements Journal {
             @Override
             public void signTheRest() {
                 deliveries.signAll();
-                letters.signAll();
+                outboxEntries.signAll();
             }
         };
         new Signing(journal, database, signatures).begin(rows, seen, new Signing.Pages() {
@@ -64,7 +64,7 @@ final class RecordTables implements Journal {
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters about) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices about) {
         return door.written(() -> runs.append(new Entry(run, after + 1, at, event), about));
     }
 
@@ -92,27 +92,27 @@ final class RecordTables implements Journal {
         return new Outbox() {
             @Override
             public void put(Instant at, List<Outgoing> outgoing) {
-                changed(() -> letters.put(at, outgoing));
+                changed(() -> outboxEntries.put(at, outgoing));
             }
 
             @Override
             public List<OutboxEntry> waiting(String chat, long number, int atMost) {
-                return door.asked(() -> letters.waiting(chat, number, atMost));
+                return door.asked(() -> outboxEntries.waiting(chat, number, atMost));
             }
 
             @Override
             public void delivered(String chat, List<Long> numbers, Map<String, String> memos) {
-                changed(() -> letters.delivered(chat, numbers, memos));
+                changed(() -> outboxEntries.delivered(chat, numbers, memos));
             }
 
             @Override
             public void keepNewest(String chat, int atMost) {
-                changed(() -> letters.keepNewest(chat, atMost));
+                changed(() -> outboxEntries.keepNewest(chat, atMost));
             }
 
             @Override
             public Optional<String> memo(String chat, String key) {
-                return door.asked(() -> letters.memo(chat, key));
+                return door.asked(() -> outboxEntries.memo(chat, key));
             }
 
             @Override

@@ -18,27 +18,27 @@ import org.jdbi.v3.core.Jdbi;
 /// Whatever the database complains of comes out as its own exception; who opened it knows what that means.
 final class RunTables {
     private final Jdbi database;
-    private final OutboxTables letters;
+    private final OutboxTables outboxEntries;
     private final SealTable seals;
     private final Signatures signatures;
     private final LongSupplier heard;
     private final EventCodec codec = new EventCodec();
 
-    RunTables(Jdbi database, OutboxTables letters) {
-        this(database, letters, Signatures.none(), () -> 0);
+    RunTables(Jdbi database, OutboxTables outboxEntries) {
+        this(database, outboxEntries, Signatures.none(), () -> 0);
     }
 
     /// - `heard`: the latest delivery that has been begun
-    RunTables(Jdbi database, OutboxTables letters, Signatures signatures, LongSupplier heard) {
+    RunTables(Jdbi database, OutboxTables outboxEntries, Signatures signatures, LongSupplier heard) {
         this.database = database;
-        this.letters = letters;
+        this.outboxEntries = outboxEntries;
         this.seals = new SealTable(database, signatures);
         this.signatures = signatures;
         this.heard = heard;
     }
 
-    /// The event and the letters about it, or neither.
-    Entry append(Entry entry, Journal.Letters about) {
+    /// The event and the outbox entries about it, or neither.
+    Entry append(Entry entry, Journal.Notices about) {
         var body = codec.write(entry.run(), entry.sequence(), entry.event());
         database.useTransaction(transaction -> {
             refuseUnlessNext(transaction, entry);
@@ -60,7 +60,7 @@ final class RunTables {
             var told = entry.event() instanceof RunEvent.Closed
                     ? SealTable.ended(transaction, entry.run().value(), sealed)
                     : sealed;
-            letters.insert(transaction, entry.at(), about.about(told));
+            outboxEntries.insert(transaction, entry.at(), about.about(told));
         });
         return entry;
     }

@@ -165,8 +165,8 @@ final class SealTable {
                 .one());
     }
 
-    /// Returns the page of the record after this position. It reads few columns, by their numbers: with a million
-    /// events, reading columns takes most of the time.
+    /// Returns the page of the record after this position. It reads few columns, by their numbers: with a
+    /// million events, reading columns takes most of the time.
     List<Link> after(long position) {
         return database.withHandle(
                 handle -> handle.createQuery("""

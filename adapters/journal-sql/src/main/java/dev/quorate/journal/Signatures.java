@@ -52,8 +52,8 @@ final class Signatures {
                         signature.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Joins the fields with the length before each field, so that no two rows give the same text. Databases hold no
-    /// character zero.
+    /// Joins the fields with the length before each field, so that no two rows give the same text. Databases
+    /// hold no character zero.
     private static String text(String kind, Object... fields) {
         var text = new StringBuilder(kind);
         for (var field : fields) {

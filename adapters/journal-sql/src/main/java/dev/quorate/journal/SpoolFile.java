@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One file of the spool. Lines that do not fit into it are counted, and so are those for which the disk has no
-/// room: the record on it goes before.
+/// space: the record on it goes before.
 final class SpoolFile implements Spool.Writing {
     private static final Logger LOG = LoggerFactory.getLogger(SpoolFile.class);
     private static final int BUFFER = 256 * 1024;

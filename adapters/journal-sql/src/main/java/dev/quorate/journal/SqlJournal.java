@@ -20,8 +20,8 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable permit
     abstract RecordTables tables();
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
-        return tables().append(run, after, at, event, letters);
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+        return tables().append(run, after, at, event, outboxEntries);
     }
 
     @Override

@@ -12,9 +12,8 @@ import javax.sql.DataSource;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteDataSource;
 
-/// How the file is opened. For writing: WAL with a sync at each commit, so that what is acknowledged
-/// survives a power cut; a transaction takes the write lock at its beginning, so that it never fails half
-/// way for want of it.
+/// Opens the file. A writer uses WAL and syncs each commit, so that acknowledged writes survive a power cut. A
+/// transaction takes the write lock at its start, so that it never fails halfway for lack of it.
 final class SqliteFile {
     private static final int BUSY_MILLIS = 5_000;
     private static final int WAIT_MILLIS = 10_000;

@@ -89,8 +89,8 @@ public final class Standby implements AutoCloseable {
         return new StandbyTables(address, NoZeros.in(Jdbi.create(pool)), signatures).store();
     }
 
-    /// Who leads, as of the last look; empty if nobody did, and once the beat has stood still for as long as its owner
-    /// trusts it: that one leads no more, and nobody has taken over yet.
+    /// Returns the leader as of the last look. It is empty if nobody led, or if the leader's lease has run out
+    /// and nobody has taken over.
     public Optional<String> leader() {
         return seen.filter(beat -> !beat.row().isFree())
                 .filter(beat -> age(beat).compareTo(beat.row().trusted()) <= 0)

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
-/// The record as a bot has it that stands by. It reads; it keeps what arrives, and puts letters on their way, for the
-/// one that leads: neither has an effect on a run before that one takes it up. All other writes are refused.
+/// The record of a bot that stands by. It reads, keeps what arrives, and adds outbox entries. Neither affects a run
+/// before the leader takes it up. All other writes are refused.
 final class StandbyTables {
     private final PostgresqlAddress address;
     private final Jdbi database;

@@ -43,8 +43,8 @@ final class StateFiles {
         return false;
     }
 
-    /// Removes a journal that was made and could not be opened. The next start must not take it for one that was
-    /// emptied.
+    /// Removes a journal that was made and could not be opened. The next start must not take it for one that
+    /// was emptied.
     static void removeEmpty(Path file) throws IOException {
         if (Files.size(file) == 0) {
             Files.delete(file);

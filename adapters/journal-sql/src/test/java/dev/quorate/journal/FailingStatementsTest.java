@@ -99,9 +99,9 @@ final class FailingStatementsTest {
 
     private static List<Entry> kept(HikariDataSource pool) {
         var jdbi = Jdbi.create(pool);
-        var letters = new OutboxTables(jdbi);
-        var kept = new RunTables(jdbi, letters).entries(RUN);
-        assertThat(letters.waiting("slack", 0, 100)).hasSize(kept.size());
+        var outboxEntries = new OutboxTables(jdbi);
+        var kept = new RunTables(jdbi, outboxEntries).entries(RUN);
+        assertThat(outboxEntries.waiting("slack", 0, 100)).hasSize(kept.size());
         assertThat(new Verifying(new SealTable(jdbi), Optional.empty()).run())
                 .isInstanceOfSatisfying(
                         Verification.Whole.class,

@@ -165,7 +165,8 @@ final class ForgedRowsTest {
         sql("update memo set word = '18'");
         assertThat(leading.outbox().waiting("slack", 0, 1))
                 .singleElement()
-                .satisfies(letter -> assertThat(letter.outgoing().notice().text())
+                .satisfies(outboxEntry -> assertThat(
+                                outboxEntry.outgoing().notice().text())
                         .contains(FORGED)
                         .doesNotContain("approve this"));
         assertThat(leading.outbox().memo("slack", "card")).isEmpty();

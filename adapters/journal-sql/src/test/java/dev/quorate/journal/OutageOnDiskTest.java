@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a chat is owed after an hour, 180,000 letters, in a file on disk: written, read, sent and struck out one after
+/// What a chat is owed after an hour, 180,000 entries, in a file on disk: written, read, sent and struck out one after
 /// the other as they are in the bot, by the sender of every chat, in virtual time. A minute and more of real time.
 @Tag("crash")
 final class OutageOnDiskTest {

@@ -119,11 +119,13 @@ final class StandbyStoreTest {
                 Instant.EPOCH,
                 new RunEvent.StopAsked("bob"),
                 _ -> List.of(new Outgoing(console, new Notice.Answered("heard: stop"))));
-        var letters = bob.store().outbox().waiting("console", 0, 10);
-        assertThat(letters).hasSize(1);
-        assertThat(bob.store().outbox().waiting("console", letters.getFirst().number(), 10))
+        var outboxEntries = bob.store().outbox().waiting("console", 0, 10);
+        assertThat(outboxEntries).hasSize(1);
+        assertThat(bob.store()
+                        .outbox()
+                        .waiting("console", outboxEntries.getFirst().number(), 10))
                 .isEmpty();
-        assertThat(leading.outbox().waiting("console", 0, 10)).isEqualTo(letters);
+        assertThat(leading.outbox().waiting("console", 0, 10)).isEqualTo(outboxEntries);
     }
 
     @Test

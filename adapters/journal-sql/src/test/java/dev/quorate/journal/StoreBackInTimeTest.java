@@ -47,7 +47,7 @@ final class StoreBackInTimeTest {
                                     .map(word -> new Outgoing(ROOM, new Notice.Answered(word)))
                                     .toList());
             return journal.outbox().waiting("slack", 0, 10).stream()
-                    .filter(letter -> letter.at().equals(at))
+                    .filter(outboxEntry -> outboxEntry.at().equals(at))
                     .map(OutboxEntry::number)
                     .toList();
         }

@@ -8,25 +8,25 @@ import dev.quorate.core.port.Journal;
 import org.junit.jupiter.api.Test;
 
 final class StrictJsonTest {
-    private final StrictJson<Notice> letters = new StrictJson<>(Notice.class, "the notice");
+    private final StrictJson<Notice> outboxEntries = new StrictJson<>(Notice.class, "the notice");
 
     @Test
-    void a_fault_that_waits_since_letters_did_not_name_its_run_can_still_be_told() {
-        assertThat(letters.read("letter 1", "{\"kind\":\"broken\",\"text\":\"no disk\"}"))
+    void a_fault_that_waits_since_outbox_entries_did_not_name_its_run_can_still_be_told() {
+        assertThat(outboxEntries.read("letter 1", "{\"kind\":\"broken\",\"text\":\"no disk\"}"))
                 .isEqualTo(new Notice.Broken("", "no disk"));
     }
 
     @Test
     void a_fault_is_written_with_its_run() {
         var fault = new Notice.Broken("20261122-021140-7f3a91c2", "no disk");
-        var body = letters.write("letter 1", fault);
+        var body = outboxEntries.write("letter 1", fault);
         assertThat(body).isEqualTo("{\"kind\":\"broken\",\"run\":\"20261122-021140-7f3a91c2\",\"text\":\"no disk\"}");
-        assertThat(letters.read("letter 1", body)).isEqualTo(fault);
+        assertThat(outboxEntries.read("letter 1", body)).isEqualTo(fault);
     }
 
     @Test
     void what_else_is_missing_is_an_error() {
-        assertThatThrownBy(() -> letters.read("letter 1", "{\"kind\":\"broken\",\"run\":\"\"}"))
+        assertThatThrownBy(() -> outboxEntries.read("letter 1", "{\"kind\":\"broken\",\"run\":\"\"}"))
                 .isInstanceOf(Journal.JournalException.class)
                 .hasMessageContaining("letter 1");
     }

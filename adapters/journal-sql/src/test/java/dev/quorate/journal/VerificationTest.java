@@ -134,7 +134,7 @@ final class VerificationTest {
     }
 
     @Test
-    void the_letter_about_an_event_can_name_the_checkpoint_with_that_event_in_it() {
+    void the_outbox_entry_about_an_event_can_name_the_checkpoint_with_that_event_in_it() {
         var said = new AtomicReference<>(Checkpoint.EMPTY);
         try (var journal = SqliteJournal.open(whole)) {
             journal.append(FIRST, EVENTS / 2, Instant.EPOCH, new RunEvent.StopAsked("ada"), end -> {

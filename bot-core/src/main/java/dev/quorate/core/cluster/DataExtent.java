@@ -19,8 +19,8 @@ public record DataExtent(long revision, long atMost, long term, long index) {
         return new DataExtent(status.revision(), atMost(status.revision(), ahead), 0, status.raftIndex());
     }
 
-    /// The extent of a member that does not answer, as far as its files were read: the log of one that still runs is
-    /// not.
+    /// The extent of a member that does not answer, as far as its files were read: the log of one that still
+    /// runs is not.
     public static Optional<DataExtent> of(HostView.DataDirectory data) {
         return data.end().isPresent()
                 ? Optional.of(of(data.end().get(), data.database()))

@@ -14,9 +14,9 @@ final class StartArguments {
 
     private StartArguments() {}
 
-    /// Expands variables by the rules of systemd.service(5): `$NAME` as a word of its own becomes the words of that
-    /// variable, none where it is not set, and `${NAME}` becomes its value wherever it stands. The text after `sh -c`
-    /// becomes its words.
+    /// Expands variables by the rules of systemd.service(5): `$NAME` as a word of its own becomes the words of
+    /// that variable, none where it is not set, and `${NAME}` becomes its value wherever it stands. The text
+    /// after `sh -c` becomes its words.
     static List<String> expanded(List<String> words, Map<String, String> environment) {
         var text = shellText(words);
         return Stream.iterate(0, at -> at < words.size(), at -> at + 1)

@@ -4,7 +4,7 @@ import java.util.List;
 
 /// Identifies one of our messages. It is sent along with the message.
 ///
-/// - `letter`: the outbox entry of the outbox that it is for; `with`: further ones that it carries too
+/// - `entry`: the outbox entry that it is for; `with`: further ones that it carries too
 /// - `part`: which of the messages for that outbox entry; empty for the outbox entry itself
 public record Key(long entry, List<Long> with, String part) {
     public Key {

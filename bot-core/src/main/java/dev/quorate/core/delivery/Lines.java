@@ -82,7 +82,7 @@ final class Lines<M> {
             }
             case Result.Refused<Boolean> no -> {
                 LOG.error(
-                        "letter {} is set aside, nobody was told it: {}. {}",
+                        "outbox entry {} is set aside, nobody was told it: {}. {}",
                         entry.number(),
                         no.error(),
                         no.whatToDo());
@@ -140,7 +140,7 @@ final class Lines<M> {
                 yield Optional.of(sender.now());
             }
             case Result.Refused<Stands> no -> {
-                LOG.error("{} refused letter {}: {}. {}", chat, entry.number(), no.error(), no.whatToDo());
+                LOG.error("{} refused outbox entry {}: {}. {}", chat, entry.number(), no.error(), no.whatToDo());
                 refused = Optional.of(no);
                 yield Optional.of(sender.now());
             }
@@ -167,7 +167,8 @@ final class Lines<M> {
             case Result.Done<String> _ -> Optional.empty();
             case Result.Later<String>(var pause) -> Optional.of(sender.after(pause));
             case Result.Refused<String> no -> {
-                LOG.error("{} refused file {} of letter {}: {}", chat, file.fileName(), entry.number(), no.error());
+                LOG.error(
+                        "{} refused file {} of outbox entry {}: {}", chat, file.fileName(), entry.number(), no.error());
                 yield Optional.empty();
             }
         };
@@ -189,7 +190,7 @@ final class Lines<M> {
                     refused = Optional.empty();
                 } else {
                     LOG.error(
-                            "letter {} is set aside, {}; it said: {}",
+                            "outbox entry {} is set aside, {}; it said: {}",
                             entry.number(),
                             no.error(),
                             notice(entry).text());
@@ -228,7 +229,7 @@ final class Lines<M> {
         try {
             return rendering.line(notice(entry), entry.at(), calls);
         } catch (RuntimeException e) {
-            LOG.error("letter {} cannot be laid out", entry.number(), e);
+            LOG.error("outbox entry {} cannot be laid out", entry.number(), e);
             return new Rendered<>(
                     rendering.words(FallbackText.first(notice(entry).text())), Optional.empty());
         }

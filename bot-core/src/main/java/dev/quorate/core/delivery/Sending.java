@@ -55,7 +55,7 @@ public final class Sending<M> implements AutoCloseable {
     }
 
     public void start() {
-        thread(dialect.chat() + "-mailroom", this::sort);
+        thread(dialect.chat() + "-dispatcher", this::sort);
     }
 
     /// Something waits. Returns at once.
@@ -113,7 +113,7 @@ public final class Sending<M> implements AutoCloseable {
             } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
-                LOG.error("the letters for {} cannot be read; trying again", dialect.name(), e);
+                LOG.error("the outbox entries for {} cannot be read; trying again", dialect.name(), e);
                 rest();
             }
         }
@@ -143,7 +143,7 @@ public final class Sending<M> implements AutoCloseable {
             } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
-                LOG.error("a letter could not be sent to {}; trying again", dialect.name(), e);
+                LOG.error("an outbox entry could not be sent to {}; trying again", dialect.name(), e);
                 rest();
             }
         }

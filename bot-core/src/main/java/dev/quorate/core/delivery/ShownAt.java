@@ -14,7 +14,7 @@ sealed interface ShownAt {
 
     /// The chat took the file with all of it and has not shown it yet.
     ///
-    /// - `letter`: the one that is named in the title of the file
+    /// - `entry`: the one that is named in the title of the file
     record Sent(long entry) implements ShownAt {}
 
     /// The plan is in these messages of the card's thread: one with a file, or those that have it in parts.

@@ -57,8 +57,8 @@ final class WholePlans<M> {
         threads.delivered(List.of(), where.memo(run));
     }
 
-    /// Returns what to remember with a card that stands. One that was found there counts once it is edited to what is
-    /// true now.
+    /// Returns what to remember with a card that stands. One that was found there counts once it is edited to
+    /// what is true now.
     Map<String, String> onCard(Card card, Stands stands) {
         return (stands.wasFound() ? new ShownAt.Missing() : onCard(card)).memo(card.run());
     }

@@ -22,8 +22,8 @@ final class ActionExecutor {
         this.cluster = cluster;
     }
 
-    /// The result includes what the last visit saw right after its act, if it looked at the focus. `saving` hears how
-    /// much of a snapshot has arrived.
+    /// The result includes what the last visit saw right after its act, if it looked at the focus. `saving`
+    /// hears how much of a snapshot has arrived.
     Acted on(
             List<Action> actions,
             ClusterState seen,

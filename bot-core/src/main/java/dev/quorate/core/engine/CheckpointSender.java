@@ -9,9 +9,8 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import java.util.List;
 
-/// Tells the witness where the record stands when a run has ended. The outbox entries to its rooms are written together
-/// with the end; the line for its log is said after it, and a bot that dies in between leaves it unsaid: the next
-/// run's covers it.
+/// Tells the witnesses where the record stands when a run has ended. The outbox entries for their rooms are written
+/// together with the end. The log line follows. If the bot dies in between, the next run's checkpoint covers it.
 final class CheckpointSender {
     private final Witness witness;
     private final Notifier notifier;
@@ -28,8 +27,8 @@ final class CheckpointSender {
                 .toList();
     }
 
-    List<Outbox.Outgoing> letters(Progress run, List<Notice> notices) {
-        return notifier.letters(places(run), notices);
+    List<Outbox.Outgoing> outboxEntries(Progress run, List<Notice> notices) {
+        return notifier.outboxEntries(places(run), notices);
     }
 
     /// These are on record.

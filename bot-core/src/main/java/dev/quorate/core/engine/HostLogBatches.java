@@ -41,7 +41,7 @@ final class HostLogBatches implements AutoCloseable {
     }
 
     /// What came since the last time.
-    record Taken(List<String> lines, Optional<Overflow.Heard> beyond) {}
+    record Taken(List<String> lines, Optional<Overflow.Batch> beyond) {}
 
     private synchronized void hear(String line) {
         if (closed) {

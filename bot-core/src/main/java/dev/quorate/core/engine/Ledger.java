@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The open runs in memory, always the fold of what the journal holds. What an event will mean and what is
-/// told of it is worked out first; the event and the outbox entries about it are journaled together; then memory
-/// follows, and whoever sits at a chat is told. If the journal refuses, nothing has happened.
+/// Keeps the open runs in memory, always equal to the journal. It first works out an event's effect and its notices. It
+/// then writes both in one transaction. Last it updates memory and tells the live chats. If the journal refuses,
+/// nothing has happened.
 ///
 /// Every event is told everywhere the run is shown, so that all copies of its card say the same.
 final class Ledger {
@@ -114,7 +114,7 @@ final class Ledger {
             return Stream.concat(
                             after.places().stream()
                                     .flatMap(place -> notifier
-                                            .letters(
+                                            .outboxEntries(
                                                     List.of(place),
                                                     notifier.isLive(place)
                                                             ? told
@@ -125,7 +125,7 @@ final class Ledger {
                                                                     place.chat(),
                                                                     told))
                                             .stream()),
-                            checkpoints.letters(after, attested).stream())
+                            checkpoints.outboxEntries(after, attested).stream())
                     .toList();
         });
         doubtful.remove(entry.run());

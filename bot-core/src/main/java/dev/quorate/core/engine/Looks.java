@@ -66,11 +66,10 @@ final class Looks {
         focus = plan.focusOf(next).or(() -> focus);
     }
 
-    /// The look before a step. Every host is visited before the first step of a walk, and before a point of
-    /// no return where that is more than a few seconds ago. Otherwise the look that proved the step before
-    /// serves, as long as it has just been taken and the step's own host was visited just now: nothing of ours
-    /// lies between them but lines in the journal, or files written on the host, which that host's own look
-    /// after them has seen.
+    /// Takes the look before a step. It visits every host before the first step, and before a point of no
+    /// return unless it did so seconds ago. Otherwise it reuses the look that proved the previous step, if that
+    /// is fresh and covers this step's host. Since then the bot has written only journal lines, or files that
+    /// the host's own look has seen.
     ClusterState before(Mark mark) throws InterruptedException {
         if (latest.isEmpty() || (!mark.isBack() && mustSeeAll(plan.step(mark.step()), latest.get()))) {
             return closer(atAll());

@@ -106,7 +106,7 @@ final class Notifier {
     }
 
     /// What is to be written down together with the event that these notices are about.
-    List<Outbox.Outgoing> letters(List<Place> places, List<Notice> notices) {
+    List<Outbox.Outgoing> outboxEntries(List<Place> places, List<Notice> notices) {
         return places.stream()
                 .filter(this::isWritten)
                 .flatMap(place -> notices.stream().map(notice -> new Outbox.Outgoing(place, notice)))
@@ -185,7 +185,7 @@ final class Notifier {
         try {
             chat.collect();
         } catch (RuntimeException e) {
-            LOG.error("{} did not come for its letters; they wait", chat.chat(), e);
+            LOG.error("{} did not come for its outbox entries; they wait", chat.chat(), e);
         }
     }
 
@@ -194,6 +194,6 @@ final class Notifier {
     }
 
     private static IllegalStateException neither(ChatPort chat) {
-        return new IllegalStateException(chat.chat() + " is neither a live chat nor one with letters");
+        return new IllegalStateException(chat.chat() + " is neither a live chat nor one with an outbox");
     }
 }

@@ -31,7 +31,7 @@ final class Overflow implements AutoCloseable {
     }
 
     /// - `last`: the latest of them, shortened; before them our own remarks among those that came earlier
-    record Heard(List<String> last, Slice slice) {}
+    record Batch(List<String> last, Slice slice) {}
 
     void add(String line) {
         var inert = Escaped.forChat(line);
@@ -54,8 +54,8 @@ final class Overflow implements AutoCloseable {
         return last.isEmpty();
     }
 
-    Heard take() {
-        var heard = new Heard(
+    Batch take() {
+        var heard = new Batch(
                 Stream.concat(remarks.stream(), last.stream())
                         .map(line -> Escaped.cut(line, LONGEST_SHOWN))
                         .toList(),

@@ -34,12 +34,12 @@ final class Throttle {
     /// - `told`: when they were last told that it is not
     private record Used(Duration free, Optional<Duration> told) {}
 
-    sealed interface Heard {}
+    sealed interface Admission {}
 
-    record Yes() implements Heard {}
+    record Yes() implements Admission {}
 
     /// - `word`: what to say to that; empty where it was said a moment ago
-    record No(Optional<Refusal> word) implements Heard {}
+    record No(Optional<Refusal> word) implements Admission {}
 
     Throttle(RateLimit rateLimit, People people, Clock clock) {
         this.rateLimit = rateLimit;
@@ -48,14 +48,14 @@ final class Throttle {
     }
 
     /// `waits`: whoever said it must be told each time.
-    Heard hears(Incoming incoming, boolean waits) {
+    Admission hears(Incoming incoming, boolean waits) {
         var account = incoming.account();
         return hears(
                 people.whois(account).map(person -> "person " + person.name()).orElseGet(() -> "account " + account),
                 waits);
     }
 
-    private synchronized Heard hears(String who, boolean waits) {
+    private synchronized Admission hears(String who, boolean waits) {
         var now = clock.elapsed();
         var before = used.getOrDefault(who, new Used(now, Optional.empty()));
         var free = (before.free().compareTo(now) > 0 ? before.free() : now).plus(rateLimit.each());

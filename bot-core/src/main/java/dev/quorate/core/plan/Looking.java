@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import java.util.function.Function;
 
-/// How a check asks a look: about the picture, a unit, a data directory; with the reason where that was not
+/// How a check asks a look: about the cluster's health, a unit, a data directory; with the reason where that was not
 /// seen.
 final class Looking {
     private Looking() {}

@@ -16,10 +16,10 @@ public interface Journal {
     ///
     /// The outbox entries are in the outbox exactly if the event is on record, so that nothing that happened goes
     /// untold and nothing is told that did not.
-    Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters);
+    Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries);
 
     /// What is written to chats that can be away about an event that has just been put on record.
-    interface Letters {
+    interface Notices {
         /// - `sealed`: where the record stands with the event in it; EMPTY in a journal that has no hashes
         List<Outbox.Outgoing> about(Checkpoint sealed);
     }

@@ -1,8 +1,7 @@
 package dev.quorate.core.port;
 
-/// What survives the process, in one store: the record of the runs, what is on its way out, and what came
-/// in; the disk that this and the snapshots are on; what hosts said that is too much for the record; and how far
-/// the clusters' data went.
+/// Holds all that survives the process: the record, the outbox, the inbox, their disk, the hosts' surplus output, and
+/// how far each cluster's data went.
 public record Store(Journal journal, Outbox outbox, Inbox inbox, Disk disk, Spool spool, Sightings sightings) {
     public Store(Journal journal, Outbox outbox, Inbox inbox, Disk disk, Spool spool) {
         this(journal, outbox, inbox, disk, spool, Sightings.NONE);

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Long random-looking values after `=` or `:`. Ids are not secrets: 16 hex digits are a member, 32 are a
-/// machine id and, on Container Linux, a member's name, unless their own name speaks of a key; longer ones are spared
-/// where their name says that they are a digest, and so are digests in base64.
+/// Finds long random-looking values after `=` or `:`. Ids are not secrets unless their name speaks of a key. A member
+/// id has 16 hex digits. A machine id has 32, as has a member's name on Container Linux. Longer values and base64 are
+/// spared if their name says that they are a digest.
 final class Entropy {
     private static final int SHORTEST = 32;
     private static final int LONGEST = 4096;

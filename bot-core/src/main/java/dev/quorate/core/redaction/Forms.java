@@ -52,8 +52,8 @@ final class Forms {
         }
     }
 
-    /// Encodes the secret at offset `before` in a group of three bytes. It leaves out the characters that depend on
-    /// neighboring bytes.
+    /// Encodes the secret at offset `before` in a group of three bytes. It leaves out the characters that
+    /// depend on neighboring bytes.
     private static String encoded(String secret, int before, Base64.Encoder encoder) {
         var own = secret.getBytes(StandardCharsets.UTF_8);
         var bytes = new byte[before + own.length];

@@ -35,8 +35,8 @@ public final class Redaction {
         key = new SecretKeySpec(random, "HmacSHA256");
     }
 
-    /// Hides these secrets from now on: plain, in base64, in a URL and in JSON. Each line of a secret counts as a
-    /// secret.
+    /// Hides these secrets from now on: plain, in base64, in a URL and in JSON. Each line of a secret counts as
+    /// a secret.
     public synchronized void learn(Collection<String> secrets) {
         own = own.with(secrets);
     }

@@ -30,7 +30,7 @@ public final class MemoryJournal implements Journal {
     }
 
     @Override
-    public synchronized Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
+    public synchronized Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
         var entries = runs.getOrDefault(run, List.of());
         if (entries.size() != after) {
             throw new JournalException("run " + run + " has " + entries.size() + " events; event " + (after + 1)
@@ -40,7 +40,7 @@ public final class MemoryJournal implements Journal {
         var more = new ArrayList<>(entries);
         more.add(entry);
         runs.put(run, List.copyOf(more));
-        outbox.put(at, letters.about(Checkpoint.EMPTY));
+        outbox.put(at, outboxEntries.about(Checkpoint.EMPTY));
         return entry;
     }
 

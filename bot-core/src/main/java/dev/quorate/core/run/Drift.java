@@ -51,9 +51,10 @@ public final class Drift {
                 .toList();
     }
 
-    /// Returns the unexplained differences that forbid an undo: another cluster, other members, another machine. A
-    /// reboot or the death of another voter does not forbid removing our own learner, and the guard checks each such
-    /// step. Without a quorum nobody reports the members, and the voter that we stopped may be the missing one.
+    /// Returns the unexplained differences that forbid an undo: another cluster, other members, another
+    /// machine. A reboot or the death of another voter does not forbid removing our own learner, and the guard
+    /// checks each such step. Without a quorum nobody reports the members, and the voter that we stopped may be
+    /// the missing one.
     public static List<Fingerprint.Difference> hindering(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var touched = addresses(plan, begun);
         var isLost = isLost(now);

@@ -210,8 +210,8 @@ final class Fold {
         };
     }
 
-    /// Starts to undo steps, beginning with the one that may have had an effect. A second abort skips what cannot be
-    /// undone, so that a host that is gone cannot block the cluster.
+    /// Starts to undo steps, beginning with the one that may have had an effect. A second abort skips what
+    /// cannot be undone, so that a host that is gone cannot block the cluster.
     private void turn() {
         if (mark.isBack() && state == RunState.NEEDS_PERSON) {
             leave();

@@ -12,9 +12,9 @@ import java.util.List;
 
 /// What happened to one request and its run, in order. The journal of these is the state; nothing else is kept.
 public sealed interface RunEvent {
-    /// A plan was posted and waits for votes. `place` is where it was asked for; `mirrors` are where it is shown
-    /// besides, at most one in each other chat: decided once, so that no restart and no edit of the
-    /// configuration moves a run to another room.
+    /// A plan was posted and waits for votes. `place` is where it was asked for. `mirrors` show it too, at most
+    /// one in each other chat. They are fixed here, so that no restart or change of the configuration moves a
+    /// run to another room.
     record Proposed(Request request, Place place, List<Place> mirrors) implements RunEvent {
         public Proposed {
             mirrors = List.copyOf(mirrors);

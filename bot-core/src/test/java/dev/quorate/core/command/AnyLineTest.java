@@ -40,7 +40,7 @@ class AnyLineTest {
         }
         assertThat(Duration.ofNanos(took)).isLessThan(Duration.ofSeconds(5));
         assertThat(understood)
-                .as("lines that were understood, or this spec could not fail")
+                .as("lines that were understood, or this test could not fail")
                 .isGreaterThan(500);
     }
 

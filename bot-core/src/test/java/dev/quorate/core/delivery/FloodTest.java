@@ -26,7 +26,7 @@ final class FloodTest {
     private final List<String> written = new ArrayList<>();
 
     @Test
-    void the_file_has_what_letters_hold_and_what_the_spool_holds_in_order() {
+    void the_file_has_what_outbox_entries_hold_and_what_the_spool_holds_in_order() {
         begun();
         said(lines(0, 50), 0);
         spilled(lines(50, 900), 0);

@@ -71,8 +71,8 @@ final class PicturesTest {
                 new RunEvent.Voted(yes),
                 new RunEvent.Permitted(List.of("bob")),
                 new RunEvent.Closed(RunState.FAILED, "given up"));
-        for (var behind = 0; behind < events.size(); behind++) {
-            journal.append(story.run(), behind, Samples.AT, events.get(behind), _ -> List.of());
+        for (var after = 0; after < events.size(); after++) {
+            journal.append(story.run(), after, Samples.AT, events.get(after), _ -> List.of());
         }
     }
 
@@ -85,8 +85,8 @@ final class PicturesTest {
         }
 
         @Override
-        public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters entries) {
-            return journal.append(run, behind, at, event, entries);
+        public Entry append(RunId run, long after, Instant at, RunEvent event, Notices entries) {
+            return journal.append(run, after, at, event, entries);
         }
 
         @Override

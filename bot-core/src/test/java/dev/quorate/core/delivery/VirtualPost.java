@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// A mailroom and its senders in virtual time: whoever wants the next turn first gets it, and nobody waits.
+/// A dispatcher and its senders in virtual time: whoever wants the next turn first gets it, and nobody waits.
 final class VirtualPost {
     static final Instant START = Samples.AT;
 
@@ -42,7 +42,7 @@ final class VirtualPost {
     private final Deque<Due> plan = new ArrayDeque<>();
     private final Map<ChannelSender<String>, Instant> turns = new LinkedHashMap<>();
     private Function<Request, List<String>> approvers = _ -> List.of();
-    private Dispatcher<String> mailroom;
+    private Dispatcher<String> dispatcher;
     private int crashes;
 
     VirtualPost() {
@@ -53,7 +53,7 @@ final class VirtualPost {
         outbox = new RecordingOutbox(store.outbox());
         spool = store.spool();
         journal = store.journal();
-        mailroom = restarted();
+        dispatcher = restarted();
     }
 
     void approvers(Function<Request, List<String>> function) {
@@ -62,12 +62,12 @@ final class VirtualPost {
     }
 
     void restart() {
-        mailroom = restarted();
+        dispatcher = restarted();
     }
 
     /// Sorts what somebody else put into the outbox.
     void collect() {
-        mailroom.sort();
+        dispatcher.sort();
         turns.replaceAll((_, _) -> steady.now());
     }
 
@@ -118,7 +118,7 @@ final class VirtualPost {
             }
             outbox.put(at.plus(skew), due);
         }
-        mailroom.sort();
+        dispatcher.sort();
         turns.replaceAll((_, _) -> steady.now());
     }
 

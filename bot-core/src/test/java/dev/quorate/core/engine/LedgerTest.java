@@ -50,8 +50,8 @@ final class LedgerTest {
 
     private record Failover(AtomicReference<Journal> now) implements Journal {
         @Override
-        public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
-            return now.get().append(run, behind, at, event, letters);
+        public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+            return now.get().append(run, after, at, event, outboxEntries);
         }
 
         @Override

@@ -49,20 +49,21 @@ public final class Checkup {
 
     /// `progress` hears how many clusters are done.
     public List<Finding> findings(IntConsumer progress) throws InterruptedException {
-        var lanes = Executors.newVirtualThreadPerTaskExecutor();
+        var executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            var chats = new ArrayList<>(List.of(new Part("chats", lanes.submit(() -> ChatFindings.of(configuration)))));
+            var chats =
+                    new ArrayList<>(List.of(new Part("chats", executor.submit(() -> ChatFindings.of(configuration)))));
             configuration
                     .chats()
                     .services()
                     .forEach(service -> chats.add(new Part(
-                            service.name(), lanes.submit(() -> ServiceFindings.of(configuration, service, clock)))));
+                            service.name(), executor.submit(() -> ServiceFindings.of(configuration, service, clock)))));
             var findings =
-                    awaited(List.of(new Part("store", lanes.submit(() -> StoreFindings.of(configuration.store())))));
+                    awaited(List.of(new Part("store", executor.submit(() -> StoreFindings.of(configuration.store())))));
             findings.addAll(PolicyFindings.of(configuration));
             var done = new AtomicInteger();
             Paced.each(watches, watch -> {
-                        var found = awaited(begin(lanes, watch));
+                        var found = awaited(begin(executor, watch));
                         progress.accept(done.incrementAndGet());
                         return found;
                     })
@@ -70,24 +71,25 @@ public final class Checkup {
             findings.addAll(awaited(chats));
             return findings;
         } finally {
-            lanes.shutdownNow();
+            executor.shutdownNow();
         }
     }
 
-    private List<Part> begin(ExecutorService lanes, Watch watch) {
+    private List<Part> begin(ExecutorService executor, Watch watch) {
         var parts = new ArrayList<Part>();
-        parts.add(new Part("endpoints of " + watch.inventory().name(), lanes.submit(() -> endpoints(lanes, watch))));
+        parts.add(new Part(
+                "endpoints of " + watch.inventory().name(), executor.submit(() -> endpoints(executor, watch))));
         watch.inventory()
                 .hosts()
-                .forEach(host -> parts.add(new Part("host " + host, lanes.submit(() -> host(watch, host)))));
+                .forEach(host -> parts.add(new Part("host " + host, executor.submit(() -> host(watch, host)))));
         return parts;
     }
 
-    private List<Finding> endpoints(ExecutorService lanes, Watch watch)
+    private List<Finding> endpoints(ExecutorService executor, Watch watch)
             throws ExecutionException, InterruptedException {
         var looks = new ArrayList<Future<EndpointView>>();
         for (Url endpoint : watch.inventory().endpoints()) {
-            looks.add(lanes.submit(() -> watch.etcd().look(endpoint, deadline)));
+            looks.add(executor.submit(() -> watch.etcd().look(endpoint, deadline)));
         }
         var views = new ArrayList<EndpointView>();
         for (var look : looks) {

@@ -17,9 +17,9 @@ import java.util.concurrent.Future;
 public record ClusterLook(Clock clock, Duration deadline) {
     public ClusterState at(Watch watch) throws InterruptedException {
         var began = clock.now();
-        try (var lanes = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var looks = watch.inventory().endpoints().stream()
-                    .map(endpoint -> lanes.submit(() -> watch.etcd().look(endpoint, deadline)))
+                    .map(endpoint -> executor.submit(() -> watch.etcd().look(endpoint, deadline)))
                     .toList();
             return new ClusterState(watch.inventory().name(), began, views(looks), List.of(), List.of());
         }

@@ -121,8 +121,8 @@ record HostFile(Path path) {
         return new Read(List.of(unit), List.of(Finding.ok(path + ": " + (part.isDropIn() ? "drop-in" : "unit file"))));
     }
 
-    /// Takes the name from the folder that systemd wants for drop-ins; files from another folder belong together as
-    /// they lie.
+    /// Takes the name from the folder that systemd wants for drop-ins; files from another folder belong
+    /// together as they lie.
     private String unitName(String file) {
         if (!file.endsWith(".conf")) {
             return file;

@@ -117,8 +117,8 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    /// Returns the lease of a bot that has nothing under way. Otherwise the next bot would wait for its end. While the
-    /// store is away it is still owed, and given back with the first look that gets an answer.
+    /// Returns the lease of a bot that has nothing under way. Otherwise the next bot would wait for its end.
+    /// While the store is away it is still owed, and given back with the first look that gets an answer.
     public void giveBack(Shift shift) {
         try {
             shift.journal().giveBack();

@@ -27,9 +27,9 @@ final class HaltingJournal implements Journal {
     }
 
     @Override
-    public Entry append(RunId run, long after, Instant at, RunEvent event, Letters letters) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
         halts.at("before " + (after + 1) + " " + words(event));
-        var entry = journal.append(run, after, at, event, letters);
+        var entry = journal.append(run, after, at, event, outboxEntries);
         halts.at("after " + (after + 1) + " " + words(event));
         happened(entry);
         return entry;

@@ -303,8 +303,8 @@ public final class HostSteps {
                 30);
     }
 
-    /// Keeps a boot from bringing back a removed member. It must come before the mask, which hides whether a boot would
-    /// start the unit.
+    /// Keeps a boot from bringing back a removed member. It must come before the mask, which hides whether a
+    /// boot would start the unit.
     public static Step disable(EtcdHost place, Risk risk) {
         var at = place.address();
         var unit = place.unit().name();

@@ -51,8 +51,8 @@ public record Joining(
         return version.hasLearners();
     }
 
-    /// The steps from setting its data aside to its vote. A voter counts in the quorum from its add on, so where there
-    /// are no learners it is added when it only has to be started.
+    /// The steps from setting its data aside to its vote. A voter counts in the quorum from its add on, so
+    /// where there are no learners it is added when it only has to be started.
     public List<Step> toVoter() {
         var steps = new ArrayList<Step>();
         steps.add(HostSteps.setAside(place, suffix, Risk.CHANGING));

@@ -36,8 +36,8 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                                 : "Ask `remove member " + member.id() + "` first, then ask again."));
     }
 
-    /// A cluster grows from one voter to two only through a learner. A voter counts from its add, and until it starts
-    /// nothing can be written or undone.
+    /// A cluster grows from one voter to two only through a learner. A voter counts from its add, and until it
+    /// starts nothing can be written or undone.
     private Optional<Refusal> secondVoter() {
         return refusals.because(
                 now.health().voters().size() == 1 && !now.version().hasLearners(),

@@ -92,7 +92,7 @@ final class ChangedRulesTest {
                     .endsWith("Its cluster is not in my configuration. Put it back and restart me.");
             room.watches = true;
             startsAgain(room, one());
-            room.await(letter -> letter.notice().text().contains("configuration again. `abort` begins with"));
+            room.await(outboxEntry -> outboxEntry.notice().text().contains("configuration again. `abort` begins with"));
             room.reply("carol", "retry");
             room.awaits(RunState.DONE);
         }
@@ -110,7 +110,7 @@ final class ChangedRulesTest {
         var plan = room.plan();
         room.interceptor.before("Fence", () -> {
             room.hears(room.said("carol", "stop", Manner.ADDRESSED));
-            room.await(letter -> letter.notice().text().contains("asked to stop"));
+            room.await(outboxEntry -> outboxEntry.notice().text().contains("asked to stop"));
         });
         room.reply("bob", "approve " + plan);
         room.awaits(RunState.STOPPED);

@@ -47,7 +47,7 @@ final class ClockJumpsTest {
     /// Done, or it stands still before anything was changed: a snapshot that is older than its plan by the clock
     /// proves nothing. The clock is set right then, and somebody asks anew.
     private static void ends(OutboxBot room) throws InterruptedException {
-        var end = room.await(letter -> letter.notice() instanceof Notice.RunChanged run
+        var end = room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.RunChanged run
                 && (run.state() == RunState.DONE || run.state() == RunState.NEEDS_PERSON));
         if (end.text().contains("there is no verified snapshot that young")) {
             assertThat(end.text()).contains("Nothing has been changed.", "`abort`");

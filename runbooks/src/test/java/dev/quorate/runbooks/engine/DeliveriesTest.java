@@ -18,20 +18,20 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Letters out and deliveries in, with a crash wherever one can come between.
+/// Outbox entries out and deliveries in, with a crash wherever one can come between.
 final class DeliveriesTest {
     @Test
     void the_card_and_the_lines_of_a_run_wait_in_order_and_end_with_its_closing() throws Exception {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
-            var asked = room.letters().getFirst().place();
+            var asked = room.outboxEntries().getFirst().place();
             room.reply("bob", "approve " + plan);
             room.awaits(RunState.DONE);
-            var letters = room.letters().stream()
-                    .filter(letter -> letter.place().equals(asked))
+            var outboxEntries = room.outboxEntries().stream()
+                    .filter(outboxEntry -> outboxEntry.place().equals(asked))
                     .toList();
-            assertThat(letters.getFirst().notice()).isInstanceOf(Notice.CardShown.class);
-            assertThat(letters.getLast().notice())
+            assertThat(outboxEntries.getFirst().notice()).isInstanceOf(Notice.CardShown.class);
+            assertThat(outboxEntries.getLast().notice())
                     .isInstanceOfSatisfying(
                             Notice.CardShown.class,
                             card -> assertThat(card.card().state()).isEqualTo(RunState.DONE));
@@ -50,7 +50,7 @@ final class DeliveriesTest {
     }
 
     @Test
-    void what_is_said_at_a_chat_without_letters_puts_nothing_into_the_outbox() throws Exception {
+    void what_is_said_at_a_live_chat_puts_nothing_into_the_outbox() throws Exception {
         try (var bot = new RehearsalBot(3)) {
             bot.cluster.wipe(2);
             bot.runs("replace member 10.0.1.2");
@@ -65,7 +65,7 @@ final class DeliveriesTest {
             var ask = room.said("alice", "replace member 10.0.1.2 because it is dead", Manner.ADDRESSED);
             room.hears(ask);
             room.hears(ask);
-            room.await(letter -> letter.notice() instanceof Notice.CardShown);
+            room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.CardShown);
             room.hears(ask);
             assertThat(room.reply("alice", "status").text().lines()).hasSize(1);
             assertThat(room.journal.runs()).hasSize(1);
@@ -79,7 +79,8 @@ final class DeliveriesTest {
             room.dies();
             inbox(room).keep(ask, room.clock.now());
             room.returns();
-            assertThat(room.await(letter -> letter.place().equals(ask.place())).text())
+            assertThat(room.await(outboxEntry -> outboxEntry.place().equals(ask.place()))
+                            .text())
                     .contains("slack:alice is alice");
         }
     }
@@ -146,7 +147,8 @@ final class DeliveriesTest {
             inbox(room).keep(ask, room.clock.now());
             room.looksForWhatOthersKept();
             room.looksForWhatOthersKept();
-            assertThat(room.await(letter -> letter.place().equals(ask.place())).text())
+            assertThat(room.await(outboxEntry -> outboxEntry.place().equals(ask.place()))
+                            .text())
                     .contains("slack:alice is alice");
             room.hears(ask);
             room.looksForWhatOthersKept();
@@ -169,10 +171,10 @@ final class DeliveriesTest {
         try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.hears(ask);
-            room.await(letter -> letter.notice().text().startsWith("My record failed while I answered this"));
+            room.await(outboxEntry -> outboxEntry.notice().text().startsWith("My record failed while I answered this"));
             room.tick();
-            room.await(letter ->
-                    letter.place().equals(ask.place()) && letter.notice().text().contains("slack:alice is alice"));
+            room.await(outboxEntry -> outboxEntry.place().equals(ask.place())
+                    && outboxEntry.notice().text().contains("slack:alice is alice"));
             assertThat(room.left()).isEmpty();
         }
     }
@@ -182,7 +184,7 @@ final class DeliveriesTest {
     void an_order_that_could_not_be_begun_because_the_store_failed_is_not_obeyed_later() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
             room.hears(room.said("alice", "retry", Manner.ADDRESSED));
-            room.await(letter -> letter.notice().text().startsWith("My record failed while I answered this"));
+            room.await(outboxEntry -> outboxEntry.notice().text().startsWith("My record failed while I answered this"));
             room.tick();
             assertThat(room.left()).isEmpty();
             assertThat(room.texts()).hasSize(1);
@@ -193,7 +195,7 @@ final class DeliveriesTest {
     void what_the_store_failed_at_in_the_middle_is_told_of_once_and_not_at_the_next_start_again() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 3, FailingStore.Manner.LOST).store())) {
             room.hears(room.said("alice", "whoami", Manner.ADDRESSED));
-            room.await(letter -> letter.notice().text().startsWith("My record failed while I answered this"));
+            room.await(outboxEntry -> outboxEntry.notice().text().startsWith("My record failed while I answered this"));
             room.tick();
             assertThat(room.left()).isEmpty();
             room.dies();

@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 /// A journal that takes some events with an error: without a trace, or after it has written them.
 record FailingAppends(Journal journal, Predicate<RunEvent> lost, Predicate<RunEvent> unanswered) implements Journal {
     @Override
-    public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
         if (lost.test(event)) {
             throw new JournalException("the disk is full");
         }
-        var entry = journal.append(run, behind, at, event, letters);
+        var entry = journal.append(run, after, at, event, outboxEntries);
         if (unanswered.test(event)) {
             throw new JournalException("no answer");
         }

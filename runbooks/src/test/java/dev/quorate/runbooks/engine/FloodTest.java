@@ -24,15 +24,17 @@ final class FloodTest {
             room.awaits(RunState.DONE);
             var word = room.await(FloodTest::isCutOff);
             assertThat(word.text()).contains("more than 60 things at once").contains("Say it again more slowly");
-            assertThat(room.letters().stream().filter(FloodTest::isCutOff)).hasSize(1);
+            assertThat(room.outboxEntries().stream().filter(FloodTest::isCutOff))
+                    .hasSize(1);
             assertThat(room.left()).isEmpty();
-            assertThat(room.letters().stream().filter(letter -> letter.notice() instanceof Notice.Answered))
+            assertThat(room.outboxEntries().stream()
+                            .filter(outboxEntry -> outboxEntry.notice() instanceof Notice.Answered))
                     .hasSize(HEARD);
         }
     }
 
-    private static boolean isCutOff(Outgoing letter) {
-        return letter.notice() instanceof Notice.Refused refused
+    private static boolean isCutOff(Outgoing outboxEntry) {
+        return outboxEntry.notice() instanceof Notice.Refused refused
                 && refused.text().contains("I did not hear this");
     }
 }

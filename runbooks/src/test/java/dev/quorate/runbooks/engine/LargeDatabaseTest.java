@@ -44,8 +44,8 @@ final class LargeDatabaseTest {
                     .hasSizeBetween(10, 100)
                     .anySatisfy(event -> assertThat(event.how())
                             .matches("[\\d.]+ [MG]iB of 8\\.0 GiB have arrived, 1\\d\\.\\d MiB/s, \\d+ (s|min) left"));
-            assertThat(room.letters())
-                    .anySatisfy(letter -> assertThat(letter.notice())
+            assertThat(room.outboxEntries())
+                    .anySatisfy(outboxEntry -> assertThat(outboxEntry.notice())
                             .isInstanceOfSatisfying(
                                     Notice.CardShown.class,
                                     shown -> assertThat(shown.card().last()).contains("of 8.0 GiB have arrived")));
@@ -73,7 +73,7 @@ final class LargeDatabaseTest {
         try (var room = new OutboxBot()) {
             database(room, 1000 * GIB, MIB);
             room.hears(room.said("bob", "approve " + room.plan(), Manner.ADDRESSED));
-            room.await(letter -> letter.notice() instanceof Notice.CardShown(var card)
+            room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.CardShown(var card)
                     && card.last().contains("have arrived"));
             room.hears(room.said("carol", "stop", Manner.ADDRESSED));
             room.awaits(RunState.STOPPED);

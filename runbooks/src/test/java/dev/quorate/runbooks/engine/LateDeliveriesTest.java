@@ -26,7 +26,7 @@ final class LateDeliveriesTest {
         try (var room = new OutboxBot()) {
             var ask = room.said("alice", ASK, Manner.ADDRESSED);
             room.hears(ask);
-            var plan = brief(room.await(letter -> letter.notice() instanceof Notice.CardShown));
+            var plan = brief(room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.CardShown));
             comesAgain(room, ask);
             room.reply("bob", "approve " + plan);
             room.awaits(RunState.DONE);
@@ -44,7 +44,8 @@ final class LateDeliveriesTest {
             var ask = room.said("alice", ASK, Manner.ADDRESSED);
             room.clock.advance(LATE);
             room.hears(ask);
-            var card = ((Notice.CardShown) room.await(letter -> letter.notice() instanceof Notice.CardShown)).card();
+            var card = ((Notice.CardShown) room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.CardShown))
+                    .card();
             assertThat(card.request().plan().observedAt()).isEqualTo(room.clock.now());
             assertThat(card.request().expires()).isEqualTo(room.clock.now().plus(Duration.ofMinutes(15)));
         }

@@ -35,7 +35,7 @@ final class LateOrdersTest {
             await(looked);
             assertThat(room.reply("carol", "stop").text()).contains("The run is stopped, which `stop` does not fit.");
             said.countDown();
-            assertThat(room.await(letter -> letter.place().equals(resume.place()))
+            assertThat(room.await(outboxEntry -> outboxEntry.place().equals(resume.place()))
                             .text())
                     .contains("I did nothing.", "`stop` was said meanwhile.", "Say `resume` again");
             room.reply("carol", "resume");
@@ -52,10 +52,11 @@ final class LateOrdersTest {
             var stop = room.said("carol", "stop", Manner.ADDRESSED);
             room.journal.store().inbox().keep(stop, room.clock.now());
             room.returns();
-            assertThat(room.await(letter -> letter.place().equals(resume.place()))
+            assertThat(room.await(outboxEntry -> outboxEntry.place().equals(resume.place()))
                             .text())
                     .contains("I did nothing.", "`resume`", "Say it again if you still mean it.");
-            assertThat(room.await(letter -> letter.place().equals(stop.place())).text())
+            assertThat(room.await(outboxEntry -> outboxEntry.place().equals(stop.place()))
+                            .text())
                     .contains("The run is stopped, which `stop` does not fit.");
             assertThat(room.record()).noneMatch(RunEvent.Resumed.class::isInstance);
         }
@@ -119,7 +120,7 @@ final class LateOrdersTest {
         var plan = room.plan();
         room.interceptor.before("Fence", () -> {
             room.hears(room.said("carol", "stop", Manner.ADDRESSED));
-            room.await(letter -> letter.notice().text().contains("asked to stop"));
+            room.await(outboxEntry -> outboxEntry.notice().text().contains("asked to stop"));
         });
         room.reply("bob", "approve " + plan);
         room.awaits(RunState.STOPPED);

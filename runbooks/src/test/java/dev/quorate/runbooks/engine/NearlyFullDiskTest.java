@@ -70,7 +70,7 @@ final class NearlyFullDiskTest {
             var plan = room.plan();
             now.set(SCARCE);
             room.hears(room.said("bob", "approve " + plan, Manner.ADDRESSED));
-            var refused = room.await(letter -> letter.notice().text().contains("Only 500 MiB"));
+            var refused = room.await(outboxEntry -> outboxEntry.notice().text().contains("Only 500 MiB"));
             assertThat(refused.text())
                     .startsWith("The vote does not count. Only 500 MiB")
                     .endsWith("When that has changed, say `approve " + plan + "` again.");

@@ -96,7 +96,7 @@ final class OnePersonInTwoChatsTest {
     }
 
     @Test
-    void with_slack_down_it_is_decided_and_watched_elsewhere_and_slack_has_its_letters_when_it_is_back() {
+    void with_slack_down_it_is_decided_and_watched_elsewhere_and_slack_has_its_messages_when_it_is_back() {
         try (var bot = new ThreeChatBot()) {
             var asked = bot.asks(SLACK, "alice");
             bot.broken = Set.of("slack");

@@ -78,7 +78,7 @@ final class StopsTest {
             inbox.keep(stop, room.clock.now());
             inbox.begin(stop);
             room.returns();
-            room.await(letter -> letter.notice() instanceof Notice.RunChanged run
+            room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.RunChanged run
                     && Set.of(RunState.STOPPED, RunState.DONE).contains(run.state()));
             assertThat(room.cluster.acts()).hasSize(1);
             assertThat(room.left()).isEmpty();
@@ -96,7 +96,7 @@ final class StopsTest {
 
     private static void stops(OutboxBot room) throws InterruptedException {
         room.hears(room.said("carol", "stop", Manner.ADDRESSED));
-        room.await(letter -> letter.notice().text().contains("asked to stop"));
+        room.await(outboxEntry -> outboxEntry.notice().text().contains("asked to stop"));
     }
 
     private static void await(CountDownLatch latch) {

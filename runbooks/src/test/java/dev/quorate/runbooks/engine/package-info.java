@@ -1,4 +1,4 @@
-/// Tests of the engine with a chat that can be away: letters, deliveries, manners, and who may still decide.
+/// Tests of the engine with a chat that can be away: outbox, inbox, message filter, and who may still decide.
 @NullMarked
 package dev.quorate.runbooks.engine;
 

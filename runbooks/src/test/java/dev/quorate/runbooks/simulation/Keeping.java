@@ -22,11 +22,11 @@ record Keeping(World world, BotLife process) implements Journal, Inbox {
     }
 
     @Override
-    public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
         return written(() -> {
             var told = new ArrayList<Outgoing>();
-            var entry = world.memory.journal().append(run, behind, at, event, end -> {
-                told.addAll(letters.about(end));
+            var entry = world.memory.journal().append(run, after, at, event, end -> {
+                told.addAll(outboxEntries.about(end));
                 return told;
             });
             world.recorded(entry, told);

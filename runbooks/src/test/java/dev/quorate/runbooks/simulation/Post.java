@@ -61,39 +61,40 @@ final class Post implements ChatPort.Mailed {
             collect();
             return;
         }
-        for (var letter : world.memory.outbox().waiting(name, 0, 20)) {
-            show(letter);
+        for (var outboxEntry : world.memory.outbox().waiting(name, 0, 20)) {
+            show(outboxEntry);
         }
         if (!world.memory.outbox().waiting(name, 0, 1).isEmpty()) {
             collect();
         }
     }
 
-    private void show(OutboxEntry letter) {
-        if (letter.number() <= last) {
-            throw new Broken("letter " + letter.number() + " came after " + last);
+    private void show(OutboxEntry outboxEntry) {
+        if (outboxEntry.number() <= last) {
+            throw new Broken("letter " + outboxEntry.number() + " came after " + last);
         }
-        last = letter.number();
-        shown.add(letter.outgoing());
-        world.memory.outbox().delivered(name, List.of(letter.number()), Map.of());
-        if (letter.outgoing().notice() instanceof Notice.CardShown(var card)) {
+        last = outboxEntry.number();
+        shown.add(outboxEntry.outgoing());
+        world.memory.outbox().delivered(name, List.of(outboxEntry.number()), Map.of());
+        if (outboxEntry.outgoing().notice() instanceof Notice.CardShown(var card)) {
             cards.add(card.run());
         }
-        world.people.read(letter.outgoing());
+        world.people.read(outboxEntry.outgoing());
     }
 
     /// These belong to one event of a run, and are in the outbox with it.
-    void written(List<Outgoing> letters) {
-        letters.stream().filter(one -> one.place().chat().equals(name)).forEach(written::add);
+    void written(List<Outgoing> outboxEntries) {
+        outboxEntries.stream().filter(one -> one.place().chat().equals(name)).forEach(written::add);
     }
 
     /// Each place where the run is shown has a letter about each event, from the same write.
-    static void told(Entry entry, Progress run, List<Outgoing> letters) {
+    static void told(Entry entry, Progress run, List<Outgoing> outboxEntries) {
         for (var place : run.places()) {
             if (isKeptOut(entry.event(), place)) {
                 continue;
             }
-            if (letters.stream().noneMatch(letter -> letter.place().equals(place))) {
+            if (outboxEntries.stream()
+                    .noneMatch(outboxEntry -> outboxEntry.place().equals(place))) {
                 throw new Broken("nothing is told in " + place.room() + " of " + entry.event());
             }
         }

@@ -10,7 +10,7 @@ import java.util.PriorityQueue;
 final class Time {
     private static final Instant START = Instant.parse("2026-11-22T02:11:40Z");
 
-    private record Due(Duration at, long number, Runnable deed) {}
+    private record Due(Duration at, long number, Runnable effect) {}
 
     private final PriorityQueue<Due> agenda =
             new PriorityQueue<>(Comparator.comparing(Due::at).thenComparingLong(Due::number));
@@ -31,8 +31,8 @@ final class Time {
         return truth().plus(skew);
     }
 
-    void in(Duration wait, Runnable deed) {
-        agenda.add(new Due(elapsed.plus(wait), numbers++, deed));
+    void in(Duration wait, Runnable effect) {
+        agenda.add(new Due(elapsed.plus(wait), numbers++, effect));
     }
 
     /// The next thing happens; false if there is none.
@@ -40,7 +40,7 @@ final class Time {
         var next = agenda.poll();
         if (next != null) {
             elapsed = next.at();
-            next.deed().run();
+            next.effect().run();
         }
         return next != null;
     }

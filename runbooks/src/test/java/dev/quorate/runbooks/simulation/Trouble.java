@@ -73,14 +73,14 @@ final class Trouble {
         }
     }
 
-    private void later(int atLeast, int atMost, String what, int number, Runnable deed) {
-        world.time.in(world.chance.seconds(atLeast, atMost), () -> befalls(what, number, deed));
+    private void later(int atLeast, int atMost, String what, int number, Runnable effect) {
+        world.time.in(world.chance.seconds(atLeast, atMost), () -> befalls(what, number, effect));
     }
 
-    private void befalls(String what, int number, Runnable deed) {
+    private void befalls(String what, int number, Runnable effect) {
         world.faults++;
         world.truth.isStruck();
         world.note("host " + number + " " + what);
-        deed.run();
+        effect.run();
     }
 }

@@ -255,14 +255,14 @@ final class World {
         return trouble.isCutOff(address);
     }
 
-    void recorded(Entry entry, List<Outgoing> letters) {
+    void recorded(Entry entry, List<Outgoing> outboxEntries) {
         note(entry.run() + " " + entry.sequence() + " "
                 + entry.event().getClass().getSimpleName());
         runs.compute(entry.run(), (_, before) -> before == null ? Progress.of(List.of(entry)) : before.with(entry));
         var run = Optional.ofNullable(runs.get(entry.run())).orElseThrow();
-        posts.values().forEach(post -> post.written(letters));
+        posts.values().forEach(post -> post.written(outboxEntries));
         keeps(() -> witness.recorded(entry));
-        keeps(() -> Post.told(entry, run, letters));
+        keeps(() -> Post.told(entry, run, outboxEntries));
         keeps(() -> people.said.recorded(entry, run));
         keeps(() -> truth.recorded(entry, run));
         keeps(() -> risen.recorded(entry, time.elapsed()));

@@ -93,8 +93,8 @@ public final class FailingStore implements Journal, Outbox, Inbox {
     }
 
     @Override
-    public Entry append(RunId run, long behind, Instant at, RunEvent event, Letters letters) {
-        return write(true, () -> store.journal().append(run, behind, at, event, letters));
+    public Entry append(RunId run, long after, Instant at, RunEvent event, Notices outboxEntries) {
+        return write(true, () -> store.journal().append(run, after, at, event, outboxEntries));
     }
 
     @Override

@@ -169,17 +169,18 @@ public final class OutboxBot implements ChatPort.Mailed, People, AutoCloseable {
     /// What is told first where this was said.
     public Notice reply(String who, String text, Manner manner) throws InterruptedException {
         var incoming = said(who, text, manner);
-        var before = letters().size();
+        var before = outboxEntries().size();
         hears(incoming);
         if (text.matches("(approve|deny|stop|resume|retry|abort)\\b.*")) {
             // What counts gets no answer of its own: the run's thread tells it.
             var _ = left();
-            if (letters().stream().noneMatch(letter -> letter.place().equals(incoming.place()))) {
-                await(_ -> letters().size() > before);
-                return letters().get(before).notice();
+            if (outboxEntries().stream()
+                    .noneMatch(outboxEntry -> outboxEntry.place().equals(incoming.place()))) {
+                await(_ -> outboxEntries().size() > before);
+                return outboxEntries().get(before).notice();
             }
         }
-        return await(letter -> letter.place().equals(incoming.place()));
+        return await(outboxEntry -> outboxEntry.place().equals(incoming.place()));
     }
 
     public Notice reply(String who, String text) throws InterruptedException {
@@ -197,7 +198,7 @@ public final class OutboxBot implements ChatPort.Mailed, People, AutoCloseable {
     }
 
     public Notice awaits(RunState state) throws InterruptedException {
-        return await(letter -> letter.notice() instanceof Notice.RunChanged run
+        return await(outboxEntry -> outboxEntry.notice() instanceof Notice.RunChanged run
                 && run.state() == state
                 && !run.text().startsWith("heard: "));
     }
@@ -205,7 +206,7 @@ public final class OutboxBot implements ChatPort.Mailed, People, AutoCloseable {
     public synchronized Notice await(Predicate<Outgoing> fits) throws InterruptedException {
         var deadline = System.nanoTime() + SOON.toNanos();
         while (System.nanoTime() < deadline) {
-            var found = letters().stream().filter(fits).findFirst();
+            var found = outboxEntries().stream().filter(fits).findFirst();
             if (found.isPresent()) {
                 return found.get().notice();
             }
@@ -235,14 +236,16 @@ public final class OutboxBot implements ChatPort.Mailed, People, AutoCloseable {
         return left;
     }
 
-    public List<Outgoing> letters() {
+    public List<Outgoing> outboxEntries() {
         return journal.store().outbox().waiting(chat(), 0, 10_000).stream()
                 .map(OutboxEntry::outgoing)
                 .toList();
     }
 
     public List<String> texts() {
-        return letters().stream().map(letter -> letter.notice().text()).toList();
+        return outboxEntries().stream()
+                .map(outboxEntry -> outboxEntry.notice().text())
+                .toList();
     }
 
     public List<RunEvent> record() {

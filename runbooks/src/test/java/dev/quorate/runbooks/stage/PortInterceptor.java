@@ -29,14 +29,14 @@ import java.util.function.Consumer;
 /// act, or after so many looks at endpoints. The bot waits meanwhile, so that no test races with it.
 public final class PortInterceptor implements EtcdPort, HostPort {
     /// What a test does at its moment.
-    public interface Deed {
+    public interface Interference {
         void now() throws InterruptedException;
     }
 
-    private record Late(AtomicInteger looks, Deed deed) {}
+    private record Late(AtomicInteger looks, Interference effect) {}
 
     private final SimulatedCluster cluster;
-    private final Map<String, Deed> deeds = new ConcurrentHashMap<>();
+    private final Map<String, Interference> effects = new ConcurrentHashMap<>();
     private final Map<String, Late> later = new ConcurrentHashMap<>();
     private final AtomicInteger acts = new AtomicInteger();
     /// By how many entries each learner is behind what the cluster says of it.
@@ -49,13 +49,13 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     }
 
     /// Once, before the next act of this kind: `Fence`, `Remove`, `Add`, `Start`, `Promote`, ...
-    public void before(String kind, Deed deed) {
-        deeds.put(kind, deed);
+    public void before(String kind, Interference effect) {
+        effects.put(kind, effect);
     }
 
     /// Once, before the act with this number, counted from 1 over all kinds.
-    public void beforeAct(int number, Deed deed) {
-        deeds.put("act " + number, deed);
+    public void beforeAct(int number, Interference effect) {
+        effects.put("act " + number, effect);
     }
 
     /// How many acts there were so far, over all kinds.
@@ -64,15 +64,15 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     }
 
     /// Once, at the so manieth look at an endpoint from now on.
-    public void afterLooks(int looks, Deed deed) {
-        later.put("look", new Late(new AtomicInteger(looks), deed));
+    public void afterLooks(int looks, Interference effect) {
+        later.put("look", new Late(new AtomicInteger(looks), effect));
     }
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
         var late = later.get("look");
         if (late != null && late.looks().decrementAndGet() == 0) {
-            meddle(late.deed());
+            meddle(late.effect());
         }
         var view = lagging(cluster.look(endpoint, deadline));
         return database.map(large -> large.seen(view)).orElse(view);
@@ -161,13 +161,13 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     }
 
     private void beforeAct(String kind) {
-        Optional.ofNullable(deeds.remove(kind)).ifPresent(PortInterceptor::meddle);
-        Optional.ofNullable(deeds.remove("act " + acts.incrementAndGet())).ifPresent(PortInterceptor::meddle);
+        Optional.ofNullable(effects.remove(kind)).ifPresent(PortInterceptor::meddle);
+        Optional.ofNullable(effects.remove("act " + acts.incrementAndGet())).ifPresent(PortInterceptor::meddle);
     }
 
-    private static void meddle(Deed deed) {
+    private static void meddle(Interference effect) {
         try {
-            deed.now();
+            effect.now();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

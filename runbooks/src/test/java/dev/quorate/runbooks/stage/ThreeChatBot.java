@@ -45,7 +45,7 @@ public final class ThreeChatBot implements AutoCloseable {
     private static final Duration SOON = Duration.ofSeconds(20);
 
     /// Why an account decides nothing, each time that its chat is asked.
-    public interface Doubts {
+    public interface Eligibility {
         Optional<Refusal> about(String look) throws InterruptedException;
     }
 
@@ -55,7 +55,7 @@ public final class ThreeChatBot implements AutoCloseable {
     /// Each look at an account: `discord looks at discord:bob in discord:1`.
     public final List<String> looks = new CopyOnWriteArrayList<>();
     /// Asked at each of these looks.
-    public volatile Doubts doubts = _ -> Optional.empty();
+    public volatile Eligibility doubts = _ -> Optional.empty();
     /// Chats that break whenever they are to come for their letters.
     public volatile Set<String> broken = Set.of();
 

@@ -97,7 +97,7 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
         hall.tell(place, notice, at);
     }
 
-    /// Opens the socket and lets people in; what they say goes to `ears`.
+    /// Opens the socket and lets people in; what they say goes to `handler`.
     public void listen(MessageHandler handler) throws CannotListen {
         var opened = SocketFile.listen(settings.socket());
         door = opened;

@@ -120,7 +120,10 @@ final class Rest implements AutoCloseable {
                 new Result.Refused<>(
                         error, "Put a valid access token of the bot into the token file.", Result.Reach.ACCOUNT);
             case 403 ->
-                new Result.Refused<>(error, "Unless the post was deleted, add the bot to the team and the channel.", Result.Reach.UNCLEAR);
+                new Result.Refused<>(
+                        error,
+                        "Unless the post was deleted, add the bot to the team and the channel.",
+                        Result.Reach.UNCLEAR);
             case 400, 404, 413, 501 ->
                 new Result.Refused<>(
                         error,

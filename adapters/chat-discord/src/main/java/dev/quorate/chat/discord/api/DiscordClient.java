@@ -69,8 +69,8 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
         return reply instanceof Reply.No no && no.isAny(Codes.UNKNOWN_CHANNEL, Codes.UNKNOWN_MESSAGE);
     }
 
-    /// Answers the person's newest interaction in that channel. Without a recent one it posts in public, without a
-    /// notification.
+    /// Answers the person's newest interaction in that channel. Without a recent one it posts in public,
+    /// without a notification.
     @Override
     public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, MessageCreateData message) {
         var pass = tokens.newest(channel, user);

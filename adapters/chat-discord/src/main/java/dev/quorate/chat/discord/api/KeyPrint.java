@@ -55,14 +55,14 @@ final class KeyPrint {
         if (!NUMBER.matcher(words.getFirst()).matches()) {
             return Optional.empty();
         }
-        var letter = Long.parseLong(words.getFirst());
+        var outboxEntry = Long.parseLong(words.getFirst());
         var with = new ArrayList<Long>();
         var at = 1;
         while (at < words.size() && DISTANCE.matcher(words.get(at)).matches()) {
-            with.add(letter + Long.parseLong(words.get(at)));
+            with.add(outboxEntry + Long.parseLong(words.get(at)));
             at++;
         }
-        return Optional.of(new Key(letter, with, String.join(" ", words.subList(at, words.size()))));
+        return Optional.of(new Key(outboxEntry, with, String.join(" ", words.subList(at, words.size()))));
     }
 
     /// What makes a repetition within the next minutes harmless: the same for the same message to the same place.

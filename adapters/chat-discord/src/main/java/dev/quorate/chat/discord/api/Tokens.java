@@ -21,10 +21,10 @@ public final class Tokens {
     /// - `application`: the id under which Discord knows the app that was spoken to
     record Pass(String application, Token token) {}
 
-    private record Ear(String channel, String user) {}
+    private record Recipient(String channel, String user) {}
 
-    private final Cache<Ear, Pass> passes;
-    private final Set<Ear> coming = new HashSet<>();
+    private final Cache<Recipient, Pass> passes;
+    private final Set<Recipient> coming = new HashSet<>();
 
     public Tokens(Clock clock) {
         passes = Caffeine.newBuilder()
@@ -38,38 +38,38 @@ public final class Tokens {
     /// the token is good, and waits for it.
     public void expect(Spot spot) {
         synchronized (coming) {
-            coming.add(new Ear(spot.channel(), spot.user()));
+            coming.add(new Recipient(spot.channel(), spot.user()));
         }
     }
 
     /// It was acknowledged, and its token kept, or it was not.
     public void settle(Spot spot) {
         synchronized (coming) {
-            coming.remove(new Ear(spot.channel(), spot.user()));
+            coming.remove(new Recipient(spot.channel(), spot.user()));
             coming.notifyAll();
         }
     }
 
     /// Keeps the token of an acknowledged interaction. Discord does not accept the token earlier.
     public void keep(Spot spot, String application, String token) {
-        passes.put(new Ear(spot.channel(), spot.user()), new Pass(application, new Token(token)));
+        passes.put(new Recipient(spot.channel(), spot.user()), new Pass(application, new Token(token)));
     }
 
     Optional<Pass> newest(String channel, String user) {
-        var ear = new Ear(channel, user);
-        var known = Optional.ofNullable(passes.getIfPresent(ear));
+        var recipient = new Recipient(channel, user);
+        var known = Optional.ofNullable(passes.getIfPresent(recipient));
         if (known.isPresent()) {
             return known;
         }
-        awaitSettled(ear);
-        return Optional.ofNullable(passes.getIfPresent(ear));
+        awaitSettled(recipient);
+        return Optional.ofNullable(passes.getIfPresent(recipient));
     }
 
-    private void awaitSettled(Ear ear) {
+    private void awaitSettled(Recipient recipient) {
         var end = System.nanoTime() + A_MOMENT.toNanos();
         try {
             synchronized (coming) {
-                for (var left = A_MOMENT.toMillis(); coming.contains(ear) && left > 0; ) {
+                for (var left = A_MOMENT.toMillis(); coming.contains(recipient) && left > 0; ) {
                     coming.wait(left);
                     left = Duration.ofNanos(end - System.nanoTime()).toMillis();
                 }
@@ -81,6 +81,6 @@ public final class Tokens {
 
     /// Discord does not take it any more.
     void forget(String channel, String user, Pass pass) {
-        passes.asMap().remove(new Ear(channel, user), pass);
+        passes.asMap().remove(new Recipient(channel, user), pass);
     }
 }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Lines in Discord's markdown. Bold and code are ours; nothing that people or hosts wrote works in it: no mention,
-/// link, emoji, timestamp, emphasis, spoiler, heading, list, quote or fence.
+/// Writes lines in Discord's markdown. Only the bot makes text bold or code. No markup, mention or link works in what
+/// people or hosts wrote.
 ///
 /// A sign after a backslash is shown as it is, and the backslash is not. Signs that Discord's servers look for
 /// before there is any markdown (`@`, `://`, an invitation) are broken up in the text itself.

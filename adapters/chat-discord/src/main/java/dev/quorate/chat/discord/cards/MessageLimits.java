@@ -22,8 +22,8 @@ final class MessageLimits {
     /// The length of the text above the inputs of a modal.
     static final int MODAL = 1_500;
 
-    /// Returns the budgets for messages other than cards, largest first. Marks make a text longer, by how much shows
-    /// only when it is written out.
+    /// Returns the budgets for messages other than cards, largest first. Marks make a text longer, by how much
+    /// shows only when it is written out.
     static List<Budget> sheets() {
         return Stream.iterate(COMPONENTS - 100, most -> most > 200, most -> most * 7 / 10)
                 .map(most -> new Budget(most, most * 9 / 20, most * 4 / 5))

@@ -9,9 +9,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How often a session may begin at the gateway: five at once, then one each twelve minutes. Discord lets a bot
-/// begin a thousand a day and then takes its token away; a bot in a loop shall be far from that, and a bot that a
-/// bad night has thrown out five times shall not be deaf for the rest of it.
+/// Limits new gateway sessions to five at once, then one every twelve minutes. Discord revokes the token after a
+/// thousand a day. A bot in a loop stays far below that, and one that was disconnected five times still reconnects.
 final class IdentifyBudget {
     private static final Logger LOG = LoggerFactory.getLogger(IdentifyBudget.class);
     private static final int AT_ONCE = 5;

@@ -60,18 +60,18 @@ final class ClientFaultsTest {
     @Test
     void nothing_is_lost_doubled_or_out_of_order_whatever_fails_and_whenever_the_process_ends() {
         var card = delivered(Optional.empty(), Texts.card("Waiting"), CARD);
-        for (var letter = 2; letter <= LETTERS; letter++) {
+        for (var outboxEntry = 2; outboxEntry <= LETTERS; outboxEntry++) {
             fails();
-            delivered(Optional.of(card), Texts.line("line " + letter), Key.of(letter));
-            if (letter % 10 == 0) {
+            delivered(Optional.of(card), Texts.line("line " + outboxEntry), Key.of(outboxEntry));
+            if (outboxEntry % 10 == 0) {
                 fails();
-                edited(card, Texts.line("step " + letter));
+                edited(card, Texts.line("step " + outboxEntry));
             }
         }
 
         assertThat(lines(card))
                 .isEqualTo(IntStream.rangeClosed(2, LETTERS)
-                        .mapToObj(letter -> KeyPrint.below("line " + letter, Key.of(letter)))
+                        .mapToObj(outboxEntry -> KeyPrint.below("line " + outboxEntry, Key.of(outboxEntry)))
                         .toList());
         assertThat(discord.messages(ROOM))
                 .singleElement()

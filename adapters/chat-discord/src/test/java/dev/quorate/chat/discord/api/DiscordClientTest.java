@@ -414,7 +414,7 @@ final class DiscordClientTest {
 
     /// The channel's other letters waited for it for an hour, and those of all channels for a whisper for ever.
     @Test
-    void one_letter_that_a_proxy_does_not_let_pass_is_not_about_everything() {
+    void one_message_that_a_proxy_does_not_let_pass_is_not_about_everything() {
         discord.faults().refuse(1, 403, 0, "");
         assertThat(refused().reach()).isEqualTo(Result.Reach.UNCLEAR);
         discord.faults().refuse(1, 403, 0, "");

@@ -44,7 +44,7 @@ final class KeyPrintTest {
     }
 
     @Test
-    void twelve_letters_of_a_long_life_have_room_below_a_full_message() {
+    void twelve_entry_numbers_of_a_long_life_fit_below_a_full_message() {
         var with =
                 LongStream.rangeClosed(1, 11).mapToObj(n -> 98_765_432L + 3 * n).toList();
         var content = KeyPrint.below("x".repeat(1_800), new Key(98_765_432L, with, "plain"));

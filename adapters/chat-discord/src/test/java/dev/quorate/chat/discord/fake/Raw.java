@@ -8,7 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 
-/// A client of the REST API without any manners of its own.
+/// A client of the REST API that follows no rule by itself.
 final class Raw {
     private final FakeDiscord discord;
     private final HttpClient http = HttpClient.newHttpClient();

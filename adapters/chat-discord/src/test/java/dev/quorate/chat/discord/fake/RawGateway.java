@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.java_websocket.client.WebSocketClient;
 import org.java_websocket.handshake.ServerHandshake;
 
-/// A client of the gateway without any manners of its own.
+/// A client of the gateway that follows no rule by itself.
 final class RawGateway extends WebSocketClient {
     static final long GUILDS_AND_MESSAGES = 1 | (1 << 9);
 

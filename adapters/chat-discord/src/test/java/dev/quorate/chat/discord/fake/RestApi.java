@@ -93,7 +93,7 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
     }
 
     private Answer answer(LoggedRequest request, RestCall call, Route route) {
-        manners(request, route);
+        checkHeaders(request, route);
         if (!route.open()
                 && (faults.isRevoked() || !header(request, "Authorization").equals("Bot " + TOKEN))) {
             return counted(route, Answer.refused(401, 0, "401: Unauthorized"));
@@ -111,7 +111,7 @@ final class RestApi implements ResponseDefinitionTransformerV2 {
         }
     }
 
-    private void manners(LoggedRequest request, Route route) {
+    private void checkHeaders(LoggedRequest request, Route route) {
         if (!header(request, "User-Agent").startsWith("DiscordBot (")) {
             ledger.add(route.name() + ": the User-Agent does not begin with `DiscordBot (`");
         }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// What people do at Discord, and what the ears hear of it.
+/// What people do at Discord, and what the handler gets.
 @Tag("slow")
 final class DiscordListenerTest {
     private static final String ROOM = "1100000000000000001";

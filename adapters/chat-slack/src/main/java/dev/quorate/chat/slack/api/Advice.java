@@ -8,7 +8,8 @@ import java.util.function.BooleanSupplier;
 final class Advice {
     private Advice() {}
 
-    /// A letter is given up only for what is known to be about that letter: whatever else keeps it back may pass.
+    /// An outbox entry is given up only for what is known to be about that outbox entry: whatever else keeps it
+    /// back may pass.
     ///
     /// - `isServed`: whether Slack answers us at all; asked where the error does not tell
     static <T> Result<T> of(String error, String method, BooleanSupplier isServed) {

@@ -23,10 +23,10 @@ final class KeyMetadata {
         var payload = metadata.getEventPayload();
         return EVENT.equals(metadata.getEventType())
                         && payload != null
-                        && payload.get("letter") instanceof Number letter
+                        && payload.get("letter") instanceof Number outboxEntry
                         && payload.get("with") instanceof String with
                         && payload.get("part") instanceof String part
-                ? numbers(with).map(more -> new Key(letter.longValue(), more, part))
+                ? numbers(with).map(more -> new Key(outboxEntry.longValue(), more, part))
                 : Optional.empty();
     }
 

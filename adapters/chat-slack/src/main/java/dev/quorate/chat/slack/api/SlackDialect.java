@@ -9,9 +9,9 @@ import java.util.Optional;
 
 /// How Slack is spoken to.
 public final class SlackDialect implements Dialect {
-    /// About 0.9 messages a second in a channel, two at once after a rest. What Slack counts over the whole
-    /// workspace stays at 70 % of its documented tiers: in no minute are there more than 35 calls of tier 3
-    /// (chat.update; conversations.history and replies), or 70 of tier 4 (uploads).
+    /// A channel gets about 0.9 messages a second, and two at once after a pause. Calls that Slack counts per
+    /// workspace stay at 70 % of its tiers. That is 35 a minute for tier 3 (chat.update, conversations.history
+    /// and replies) and 70 for tier 4 (uploads).
     ///
     /// Slack takes files of up to 1 GB; one that takes minutes would hold up the channel's next lines for minutes.
     private static final Limits LIMITS = new Limits(

@@ -10,8 +10,8 @@ import dev.quorate.core.port.People;
 import java.util.Optional;
 import java.util.Set;
 
-/// Events of Slack, told apart: what a person says to us goes to the ears; all else, our own edits among it, is
-/// nothing to us. Act on what was said: an edit of a message afterwards is never heard.
+/// Sorts Slack's events. What a person says to the bot goes to the handler. Everything else is ignored, edits of
+/// messages included.
 final class Messages {
     /// Messages that people write themselves; all other subtypes are Slack's news or somebody's program.
     private static final Set<String> WRITTEN = Set.of("", "file_share", "thread_broadcast", "me_message");

@@ -157,7 +157,7 @@ final class WebApiTest {
 
     /// The channel's other letters waited for it for an hour.
     @Test
-    void one_letter_that_a_proxy_does_not_let_pass_is_not_about_everything() {
+    void one_message_that_a_proxy_does_not_let_pass_is_not_about_everything() {
         answers("auth.test", okJson("{\"ok\":true}"));
         answers("chat.postMessage", aResponse().withStatus(403));
         assertThat(api.post(POST))

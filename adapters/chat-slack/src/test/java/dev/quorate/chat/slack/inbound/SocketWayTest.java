@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What people do at Slack, and what the ears hear of it, over Socket Mode.
+/// What people do at Slack, and what the handler gets, over Socket Mode.
 @Tag("slow")
 final class SocketWayTest {
     private static final String ROOM = "C024BE91L";
@@ -420,8 +420,8 @@ final class SocketWayTest {
         assertThat(listener.changed()).containsExactly("U1");
     }
 
-    /// 500 deliveries, each twice, with ears that take 5 ms to be durable. Slack itself counts the 3 s that each has;
-    /// the 500 ms that we want for 99 of 100 depend on the machine, and are only printed.
+    /// 500 deliveries, each twice, with a handler that takes 5 ms to be durable. Slack itself counts the 3 s
+    /// that each has; the 500 ms that we want for 99 of 100 depend on the machine, and are only printed.
     @Test
     void acknowledgements_are_prompt_and_copies_have_the_same_delivery() {
         listener.effort(() -> LockSupport.parkNanos(5_000_000));

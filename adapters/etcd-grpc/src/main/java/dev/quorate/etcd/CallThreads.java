@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// A thread for each look and call, and nobody who waits for one beyond its deadline, whatever the network does.
-final class Lanes implements AutoCloseable {
+final class CallThreads implements AutoCloseable {
     /// What one may take beyond its deadline, to notice by itself that it is over.
     private static final Duration GRACE = Duration.ofMillis(250);
 
     private final Clock clock;
     private final ExecutorService threads;
 
-    Lanes(String name, Clock clock) {
+    CallThreads(String name, Clock clock) {
         this.clock = clock;
         this.threads = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name(name, 0).factory());

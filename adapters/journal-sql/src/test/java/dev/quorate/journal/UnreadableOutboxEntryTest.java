@@ -15,21 +15,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A newer version left a letter of a kind that this one does not know, and was rolled back.
-final class UnreadableLetterTest {
+final class UnreadableOutboxEntryTest {
     private static final Place ROOM = new Place("slack:C1", "t1");
 
     @TempDir
     Path directory;
 
     @Test
-    void a_letter_that_cannot_be_read_says_so_itself_and_holds_up_none_after_it() throws Exception {
+    void an_outbox_entry_that_cannot_be_read_says_so_itself_and_holds_up_none_after_it() throws Exception {
         var file = directory.resolve("journal.db");
         try (var journal = SqliteJournal.open(file)) {
             journal.outbox()
                     .put(
                             Instant.EPOCH,
                             Stream.of("one", "two", "three")
-                                    .map(UnreadableLetterTest::said)
+                                    .map(UnreadableOutboxEntryTest::said)
                                     .toList());
         }
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
@@ -38,7 +38,9 @@ final class UnreadableLetterTest {
         }
         try (var journal = SqliteJournal.open(file)) {
             var waiting = journal.outbox().waiting("slack", 0, 10);
-            assertThat(waiting).extracting(letter -> letter.outgoing().place()).containsOnly(ROOM);
+            assertThat(waiting)
+                    .extracting(outboxEntry -> outboxEntry.outgoing().place())
+                    .containsOnly(ROOM);
             assertThat(waiting.get(0).outgoing()).isEqualTo(said("one"));
             assertThat(waiting.get(1).outgoing().notice())
                     .isInstanceOf(Notice.Broken.class)

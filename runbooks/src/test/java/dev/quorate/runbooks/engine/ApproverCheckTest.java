@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Who may decide is asked at the vote and again right before anything follows from it.
-final class GateTest {
+final class ApproverCheckTest {
     private static final Refusal GONE =
             new Refusal("The vote does not count.", "The account is closed.", "Ask another.");
 
@@ -169,7 +169,7 @@ final class GateTest {
         var plan = room.plan();
         room.interceptor.before("Fence", () -> {
             room.hears(room.said("carol", "stop", Incoming.Manner.ADDRESSED));
-            room.await(letter -> letter.notice().text().contains("asked to stop"));
+            room.await(outboxEntry -> outboxEntry.notice().text().contains("asked to stop"));
         });
         room.reply("bob", "approve " + plan);
         room.awaits(RunState.STOPPED);
