@@ -7,6 +7,8 @@ make_certificates_of_lab() {
   make_authority
   # A proxy checks a client's certificate names against its source address. Members do that only for peers.
   make_certificate "$state/bot" quorate "IP:$bot_address" clientAuth
+  # With authentication on, etcd's gateway refuses a certificate that has a common name.
+  make_certificate "$state/client" '' "IP:$client_address" clientAuth
 }
 
 make_authority() {
@@ -18,8 +20,10 @@ make_authority() {
 new_key() { (umask 077 && openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$1"); }
 
 make_certificate() { # FILE-WITHOUT-ENDING NAME ALTERNATIVE-NAMES USES
+  local subject=/CN=$2
+  [[ -n $2 ]] || subject='/O=quorate lab'
   new_key "$1.key"
-  openssl req -new -key "$1.key" -subj "/CN=$2" -out "$1.request"
+  openssl req -new -key "$1.key" -subj "$subject" -out "$1.request"
   printf '%s\n' 'basicConstraints=CA:FALSE' 'keyUsage=digitalSignature' "subjectAltName=$3" "extendedKeyUsage=$4" >"$1.extensions"
   openssl x509 -req -in "$1.request" -extfile "$1.extensions" -days 365 -out "$1.pem" \
     -CA "$state/ca.pem" -CAkey "$state/ca.key" -set_serial "0x$(random_hex 8)" 2>"$1.log" || fail "openssl: $(<"$1.log")"
@@ -62,5 +66,6 @@ etcdctl_in_host() { # HOST ARGUMENTS...
   local host=$1 trust=()
   shift
   ! has_tls || trust=(--cacert "$host_certificates/ca.pem" --cert "$host_certificates/etcd.pem" --key "$host_certificates/etcd.key")
+  ! has_auth || trust+=(--user "root:$(<"$(password_file)")")
   in_host "$host" etcdctl --endpoints="$(scheme)://127.0.0.1:2379" "${trust[@]}" "$@"
 }

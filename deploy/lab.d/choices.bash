@@ -4,21 +4,23 @@
 flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way wal-dir quadlet docker kubeadm)
 suites=(bookworm trixie)
 
-declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0)
+declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0
+  [auth]=no [dns]=no [load]=no [old-systemd]=no [bot-on]='')
 
 choose() { # the arguments of `up`
   local given=""
   choice[members]=""
   while (($# > 0)); do
     case $1 in
-      --tls | --static) choice[${1#--}]=yes ;;
+      --tls | --static | --auth | --dns | --load | --old-systemd) choice[${1#--}]=yes ;;
+      --dns-endpoints) choice[dns]=endpoints ;;
       --discovery) choice[static]=no ;;
-      --flavor | --suite | --etcd | --disk | --members | --spare)
+      --flavor | --suite | --etcd | --disk | --members | --spare | --bot-on)
         (($# > 1)) || refuse "deploy/lab up $1 needs a value; see deploy/lab help"
         choice[${1#--}]=$2
         shift
         ;;
-      -*) refuse "deploy/lab up does not know '$1'; it knows --flavor, --suite, --etcd, --tls, --static, --discovery, --disk, --members and --spare" ;;
+      -*) refuse "deploy/lab up does not know '$1'; see deploy/lab help" ;;
       *)
         [[ -z $given ]] || refuse "deploy/lab up takes one number of hosts, not '$given' and '$1'."
         given=$1
@@ -39,6 +41,7 @@ refuse_bad_choices() {
   if has_containers; then choice[suite]=trixie choice[etcd]=${choice[etcd]:-3.6.17}; fi
   refuse_bad_etcd
   [[ ${choice[disk]:-1G} =~ ^[1-9][0-9]{0,4}[MG]$ ]] || refuse "deploy/lab up --disk takes a size as in 500M or 8G, not '${choice[disk]}'."
+  [[ -z ${choice[bot-on]} ]] || need_between bot-on 1 "${choice[hosts]}"
   need_between spare 0 $((choice[hosts] - 1))
   local may=$((choice[hosts] - choice[spare]))
   choice[members]=${choice[members]:-$may}
@@ -107,6 +110,12 @@ choices_in_words() {
   local words="${choice[hosts]} --flavor ${choice[flavor]} --suite ${choice[suite]}"
   [[ -z ${choice[etcd]} ]] || words+=" --etcd ${choice[etcd]}"
   [[ ${choice[tls]} == no ]] || words+=" --tls"
+  ! has_auth || words+=" --auth"
+  [[ ${choice[dns]} != yes ]] || words+=" --dns"
+  [[ ${choice[dns]} != endpoints ]] || words+=" --dns-endpoints"
+  [[ ${choice[load]} == no ]] || words+=" --load"
+  [[ ${choice[old-systemd]} == no ]] || words+=" --old-systemd"
+  [[ -z ${choice[bot-on]} ]] || words+=" --bot-on ${choice[bot-on]}"
   is_static || words+=" --discovery"
   [[ -z ${choice[disk]} ]] || words+=" --disk ${choice[disk]}"
   ((choice[members] + choice[spare] == choice[hosts])) || words+=" --members ${choice[members]}"
@@ -118,6 +127,8 @@ choices_in_words() {
 is_static() { [[ ${choice[static]} == yes ]]; }
 
 has_tls() { [[ ${choice[tls]} == yes ]]; }
+
+has_auth() { [[ ${choice[auth]} == yes ]]; }
 
 # Members come first, then proxies, then spare hosts.
 is_member() { (($1 <= choice[members])); }

@@ -5,8 +5,8 @@ lab_break() { # HOST|all FAULT
   need_lab
   lock
   case $2 in
-    kill | wipe | disk-full | partition | freeze | reboot | stop-etcd | freeze-etcd) ;;
-    *) refuse "deploy/lab cannot break by '$2'; it knows kill, wipe, disk-full, partition, freeze, reboot, stop-etcd and freeze-etcd" ;;
+    kill | wipe | disk-full | partition | freeze | reboot | stop-etcd | freeze-etcd | slow | hide | close-peer-port | alarm-nospace | alarm-corrupt) ;;
+    *) refuse "deploy/lab cannot break by '$2'; see deploy/lab help" ;;
   esac
   if [[ $1 == all ]]; then
     break_all "$2"
@@ -176,6 +176,7 @@ mend_host() { # HOST
   if ! has_power "$1"; then power_on "$1"; say "$name: switched on"; fi
   if is_frozen "node$1"; then thaw_cgroup "node$1"; say "$name: thawed"; fi
   if is_cut_off "$1"; then reconnect "$1"; say "$name: reconnected"; fi
+  end_troubles "$1"
   if etcd_is_stopped_by_signal "$1"; then signal_etcd "$1" CONT; say "$name: etcd goes on"; fi
   if disk_is_filled "$1"; then rm "$(root_of "$1")$(runaway_log)"; say "$name: disk space is back"; fi
   await 30 takes_logins "$1" || say "$name: takes no login after 30 s"
@@ -202,7 +203,7 @@ report_etcd() { # HOST
     say "$name: spare"
   elif has_no_data "$1"; then
     say "$name: its data is wiped, which only replacing the member mends"
-  elif await 20 etcd_is_healthy "$1"; then
+  elif await 20 is_healthy_once_disarmed "$1"; then
     say "$name: $(voting_or_proxying "$1")"
   else
     say "$name: not healthy after 20 s: $(unit_state "$1")"

@@ -38,7 +38,7 @@ all_settings_of() { # HOST TOKEN
 
 url_settings() { # HOST
   local address scheme
-  address=$(address_of "$1")
+  address=$(advertised_host "$1")
   scheme=$(scheme)
   echo "listen-peer-urls $scheme://0.0.0.0:2380"
   echo "listen-client-urls $scheme://0.0.0.0:2379,$scheme://0.0.0.0:4001"
@@ -61,7 +61,7 @@ initial_cluster() {
   local host comma=""
   for host in $(all_hosts); do
     is_member "$host" || continue
-    printf '%s%s=%s://%s:2380' "$comma" "$(member_name "$host")" "$(scheme)" "$(address_of "$host")"
+    printf '%s%s=%s://%s:2380' "$comma" "$(member_name "$host")" "$(scheme)" "$(advertised_host "$host")"
     comma=,
   done
 }

@@ -26,6 +26,19 @@ make_host() { # HOST TOKEN
   copy_rootfs "$parts/rootfs" "$(root_of "$1")"
   write_identity "$1"
   install_flavor "$1" "$2"
+  [[ ${choice[old-systemd]} == no ]] || install_old_busctl "$(root_of "$1")"
+  [[ ${choice[bot-on]} != "$1" ]] || install_directory_of_bot "$(root_of "$1")"
+}
+
+install_old_busctl() { # ROOT
+  install -D "$1/usr/bin/busctl" "$1/usr/lib/lab/busctl"
+  install "$parts/old-busctl" "$1/usr/bin/busctl"
+}
+
+# What RuntimeDirectory= in the bot's unit makes at each boot.
+install_directory_of_bot() { # ROOT
+  chroot "$1" useradd --system quorate
+  echo 'd /run/quorate 0750 quorate quorate' >"$1/usr/lib/tmpfiles.d/quorate.conf"
 }
 
 # The disk holds everything that the host writes. So a full disk affects no other host, and /var/lib/etcd2 is a plain

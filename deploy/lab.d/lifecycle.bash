@@ -17,6 +17,7 @@ lab_up() { # [N] [CHOICE...]
   fetch_parts "$@"
   clean_if_half_there
   refuse_if_subnet_is_taken
+  refuse_if_names_are_taken
   bring_up
 }
 
@@ -82,6 +83,7 @@ bring_up() {
   mkdir -p "$state"
   touch "$state/$marker"
   make_bridge
+  publish_names
   write_keys
   draw_machine_ids
   make_etcd_layer
@@ -107,7 +109,9 @@ bring_up() {
   # A host that reaches discovery after the cluster is full becomes a proxy, so these hosts boot last.
   for host in $(all_hosts); do ! is_proxy "$host" || power_on "$host"; done
   await_hosts "$started"
+  ! has_auth || enable_authentication
   remember_choices
+  [[ ${choice[load]} == no ]] || start_load
   say "hosts up: ${choice[hosts]}, in $(since "$started"); configuration in $state/quorate.yaml"
   say "next: deploy/lab break node$((choice[members] > 1 ? 2 : 1)) wipe    or look around: deploy/lab ssh node1"
 }
@@ -121,6 +125,7 @@ write_known_hosts() {
   for host in $(all_hosts); do
     read -r -a key <"$(root_of "$host")/etc/ssh/ssh_host_ed25519_key.pub"
     echo "$(address_of "$host") ${key[0]} ${key[1]}"
+    [[ ${choice[dns]} == no ]] || echo "$(name_of "$host") ${key[0]} ${key[1]}"
   done >"$state/known_hosts"
 }
 
@@ -134,6 +139,7 @@ write_configuration() {
     echo "  lab:"
     echo "    endpoints: [$(listed is_member "\"$(scheme)://%s:2379\"")]"
     ! has_tls || echo "    tls: {ca: ca.pem, cert: bot.pem, key: bot.key}"
+    ! has_auth || echo "    auth: {username: root, password-file: etcd-password}"
     echo "    ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}"
     [[ -z $others ]] || echo "    hosts: {$others}"
     cat <<YAML
@@ -151,12 +157,12 @@ YAML
 
 is_no_member() { ! is_member "$1"; }
 
-listed() { # CONDITION FORMAT: the comma-separated addresses of the hosts that meet CONDITION
+listed() { # CONDITION FORMAT: the comma-separated hosts that meet CONDITION
   local host comma=""
   for host in $(all_hosts); do
     "$1" "$host" || continue
     # shellcheck disable=SC2059  # the caller supplies the format
-    printf "$comma$2" "$(address_of "$host")"
+    printf "$comma$2" "$(configured_host "$host")"
     comma=", "
   done
 }
@@ -198,10 +204,13 @@ other_labs_run() { compgen -G "$(cgroup_tree)/quorate-lab/node*" >/dev/null || c
 
 remove_lab() {
   local host
-  for host in {1..9}; do power_off "$host"; done
+  kill_cgroup load
+  for host in {1..9}; do kill_cgroup "slow$host"; power_off "$host"; done
   kill_cgroup discovery
   for host in {1..9}; do remove_host "$host"; done
   remove_partitions
+  remove_firewalls
+  withdraw_names
   remove_bridge
   remove_cgroups
   rm -rf --one-file-system "$state"

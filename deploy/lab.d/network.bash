@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The lab's bridge, with the bot's address on it. There is no outside route and no NAT.
+# The lab's bridge, with the addresses of the bot and of other clients on it. There is no outside route and no NAT.
 
 bridge_exists() { [[ -d /sys/class/net/$bridge ]]; }
 
@@ -27,6 +27,7 @@ make_bridge() {
   ip link add "$bridge" type bridge forward_delay 0 stp_state 0
   ip link set "$bridge" alias "quorate lab $state"
   ip address add "$bot_address/24" dev "$bridge"
+  ip address add "$client_address/24" dev "$bridge"
   ip link set "$bridge" up
 }
 

@@ -68,9 +68,10 @@ faults_of() { # HOST
   is_orphaned "$1" && faults+=(no-nspawn)
   is_frozen "node$1" && faults+=(freeze)
   is_cut_off "$1" && faults+=(partition)
-  etcd_is_stopped_by_signal "$1" && faults+=(freeze-etcd)
+  etcd_is_stopped_by_signal "$1" && ! is_slow "$1" && faults+=(freeze-etcd)
   disk_is_filled "$1" && faults+=(disk-full)
   has_no_data "$1" && ! is_idle_spare "$1" && faults+=(wipe)
+  mapfile -t -O "${#faults[@]}" faults < <(troubles_of "$1")
   ((${#faults[@]} > 0)) || faults=(-)
   echo "${faults[*]}"
 }

@@ -56,7 +56,7 @@ etcd:
 YAML
   {
     bootstrap_settings "$1" "$2"
-    ! is_spare "$1" || echo "initial-cluster $(name_of "$1")=$(scheme)://$(address_of "$1"):2380"
-    has_tls || url_settings "$1"
+    ! is_spare "$1" || echo "initial-cluster $(name_of "$1")=$(scheme)://$(advertised_host "$1"):2380"
+    if ! has_tls; then url_settings "$1"; elif [[ ${choice[dns]} == yes ]]; then url_settings "$1" | grep advertise; fi
   } | sed 's/\([^ ]*\) \(.*\)/      - {name: \1, value: "\2"}/'
 }

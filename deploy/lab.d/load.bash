@@ -1,0 +1,159 @@
+# shellcheck shell=bash
+# Clients that write through every member. Each acknowledged write is logged outside the cluster as: KEY REVISION HOST.
+
+load_batch=15
+# An hour at five writes a second.
+load_batches=1200
+load_seconds=3600
+
+load_log() { echo "$state/acknowledged"; }
+
+lab_load() { # start | stop | run | burst COUNT [HOST] | check
+  need_lab
+  case $1 in
+    start) need_arguments 'load start' 0 0 $(($# - 1)); start_load ;;
+    stop) need_arguments 'load stop' 0 0 $(($# - 1)); kill_cgroup load ;;
+    run) need_arguments 'load run' 0 0 $(($# - 1)); through "$(writable_hosts)" keep_writing ;;
+    burst) need_arguments 'load burst' 1 2 $(($# - 1)); write_burst "${@:2}" ;;
+    check) need_arguments 'load check' 0 0 $(($# - 1)); check_load ;;
+    *) refuse "deploy/lab load does not know '$1'; it knows start, stop, run, burst and check" ;;
+  esac
+}
+
+start_load() {
+  touch "$(load_log)"
+  has_processes load || launch load "$state/load.log" "$here/lab" load run
+  await 10 has_processes load || fail "The load does not start; see $state/load.log"
+  say "clients write through all members; what etcd acknowledged is in $(load_log)"
+}
+
+# Spare hosts too, because they may become members. A proxy does not speak v3.
+writable_hosts() {
+  local host
+  for host in $(all_hosts); do is_proxy "$host" || echo "$host"; done
+}
+
+through() { # HOSTS FUNCTION [ARGUMENT...]: for all of them at the same time
+  local host writers=()
+  for host in $1; do
+    "$2" "$host" "${@:3}" &
+    writers+=($!)
+  done
+  for host in "${writers[@]}"; do wait "$host"; done
+}
+
+write_burst() { # COUNT [HOST]
+  [[ $1 =~ ^[1-9][0-9]{0,3}$ ]] || refuse "deploy/lab load burst takes a number of writes from 1 to 9999, not '$1'."
+  local hosts
+  if (($# == 2)); then hosts=$(host_number "$2"); else hosts=$(writable_hosts); fi
+  touch "$(load_log)"
+  through "$hosts" burst_through "$1"
+}
+
+burst_through() { # HOST COUNT
+  local settings gateway newest wants_login
+  gateway=$(gateway_of "$1")
+  settings=$(client_settings 10 "$(token_from "$1")")
+  log_answers "$1" < <(put_requests "b$1" "$2" | send)
+}
+
+# One curl sends a whole batch over one connection. The writers take turns to compact.
+keep_writing() { # HOST
+  local settings gateway batch newest='' wants_login=yes pace=() began
+  gateway=$(gateway_of "$1")
+  # An older curl cannot pace requests, and sends each batch at once.
+  ! curl --rate 6/s --version >/dev/null 2>&1 || pace=(--rate 6/s)
+  for ((batch = 0; batch < load_batches && SECONDS < load_seconds; )); do
+    [[ $wants_login == no ]] || settings=$(client_settings 3 "$(token_from "$1")")
+    began=$SECONDS
+    log_answers "$1" < <({
+      [[ -z $newest ]] || (((batch + $1) % 3)) || request - kv/compaction "{\"revision\":$newest}"
+      put_requests "w$1" "$load_batch"
+      lease_requests "$1"
+    } | send "${pace[@]}")
+    [[ -z $newest ]] || batch=$((batch + 1))
+    if [[ -n $newest && ${#pace[@]} == 0 ]]; then sleep 3; elif ((SECONDS - began < 2)); then sleep 1; fi
+  done
+}
+
+# Prints a part of curl's configuration. The answer is followed by a line with its status and the key to log, or `-`.
+request() { # KEY PATH JSON
+  printf 'next\n%s\nurl = %s\ndata = %s\nwrite-out = "%%{stderr}\\nanswered %%{http_code} %s\\n"\n' "$settings" "$gateway/$2" "$3" "$1"
+}
+
+# A key is also its own value, and is never used twice. Its 24 letters are 32 in base64, without padding.
+put_requests() { # WRITER COUNT
+  local now=${EPOCHREALTIME/[.,]/} keys=() at coded
+  for ((at = 0; at < $2; at++)); do keys+=("load/$1/$((now + at))"); done
+  at=0
+  for coded in $(printf %s "${keys[@]}" | base64 --wrap=32); do
+    request "${keys[at++]}" kv/put "{\"key\":\"$coded\",\"value\":\"$coded\"}"
+  done
+}
+
+# Nobody renews the lease, so etcd deletes its key.
+lease_requests() { # HOST
+  local lease=$1${EPOCHREALTIME/[.,]/}
+  request - lease/grant "{\"ID\":\"$lease\",\"TTL\":4}"
+  request - kv/put "{\"key\":\"$(printf %s "leased/$lease" | base64)\",\"lease\":\"$lease\"}"
+}
+
+send() { tail -n +2 | curl --fail-early "$@" --config - 2>&1 || true; }
+
+# Sets `newest` to the last acknowledged revision, and `wants_login`.
+log_answers() { # HOST
+  local line body='' log
+  log=$(load_log)
+  newest='' wants_login=no
+  while IFS= read -r line; do
+    if [[ $line != 'answered '* ]]; then
+      body+=$line
+      continue
+    fi
+    if [[ $line == 'answered 200 load/'* && $body =~ \"revision\":\ *\"([0-9]+)\" ]]; then
+      newest=${BASH_REMATCH[1]}
+      echo "${line##* } $newest $1" >>"$log"
+    elif [[ $body == *@(auth|user name)* ]]; then
+      wants_login=yes
+      break
+    fi
+    body=''
+  done
+}
+
+check_load() { # true when each member has every logged write, under the revision that was acknowledged
+  [[ -s $(load_log) ]] || fail "No write is logged yet; start the clients: deploy/lab load start"
+  local logged members host lacking code=0
+  logged=$(cut -d' ' -f1,2 "$(load_log)" | sort)
+  members=$(listed_members)
+  for host in $members; do
+    if await 5 has_logged_writes "$host"; then
+      say "$(name_of "$host"): has all $(wc -l <<<"$logged") acknowledged writes"
+    else
+      say "$(name_of "$host"): $lacking"
+      code=1
+    fi
+  done
+  return "$code"
+}
+
+listed_members() {
+  local host list
+  for host in $(writable_hosts); do
+    list=$(etcdctl_in_host "$host" --command-timeout=2s member list 2>/dev/null) || continue
+    awk -F', ' '{ print $4 }' <<<"$list" | sed 's/.*\([1-9]\):2380.*/\1/' | sort
+    return
+  done
+  fail "No host lists the members; see deploy/lab status"
+}
+
+# Reads the member's own copy. Sets `lacking`.
+has_logged_writes() { # HOST
+  local held missing
+  lacking='does not answer'
+  held=$(etcdctl_in_host "$1" get load/ --prefix --consistency=s --write-out=fields 2>/dev/null) || return 1
+  missing=$(tr -d '"' <<<"$held" | awk '$1 == "Key" { key = $3 } $1 == "ModRevision" { revision = $3 } $1 == "Value" && $3 == key { print key, revision }' \
+    | sort | comm -13 - <(echo "$logged"))
+  lacking="lacks $(wc -l <<<"$missing") of $(wc -l <<<"$logged") acknowledged writes, such as ${missing%% *}"
+  [[ -z $missing ]]
+}

@@ -1,0 +1,80 @@
+# shellcheck shell=bash
+# Faults under which etcd keeps running: firewall rules, stalls and alarms.
+
+break_by_hide() {
+  drop_packets hide "$1" "ip saddr $bot_address tcp dport 2379"
+  say "dropped the bot's packets to port 2379 of $(name_of "$1"); its peers, other clients and ssh still reach it"
+}
+
+break_by_close_peer_port() {
+  drop_packets close-peer-port "$1" 'tcp dport 2380'
+  say "dropped incoming packets to port 2380 of $(name_of "$1"); it can still call the others"
+}
+
+# Each fault of each host has its own table.
+table_of() { echo "quorate_lab_${1//-/_}_$2"; } # FAULT HOST
+
+drop_packets() { # FAULT HOST MATCH
+  ! drops_packets "$1" "$2" || return 0
+  nft -f - <<RULES
+table bridge $(table_of "$1" "$2") {
+  chain forward { type filter hook forward priority 0; ip daddr $(address_of "$2") $3 drop; }
+  chain output { type filter hook output priority 0; ip daddr $(address_of "$2") $3 drop; }
+}
+RULES
+}
+
+drops_packets() { nft list table bridge "$(table_of "$1" "$2")" >/dev/null 2>&1; } # FAULT HOST
+
+remove_firewalls() {
+  local table
+  for table in $(nft list tables bridge 2>/dev/null | grep -o 'quorate_lab_.*'); do nft delete table bridge "$table"; done
+}
+
+break_by_slow() {
+  is_slow "$1" || launch "slow$1" "$(directory_of "$1")/stall.log" "$parts/stall" "$(cgroup_of "node$1")"
+  await 10 is_slow "$1" || fail "etcd on $(name_of "$1") cannot be slowed; see $(directory_of "$1")/stall.log"
+  say "etcd on $(name_of "$1") now stalls for 2.5 s of every 10 s"
+}
+
+is_slow() { has_processes "slow$1"; }
+
+break_by_alarm_nospace() { raise_alarm "$1" NOSPACE; }
+
+break_by_alarm_corrupt() { raise_alarm "$1" CORRUPT; }
+
+# The same request with which a member raises its own alarm. All members store it in their databases.
+raise_alarm() { # HOST ALARM
+  local member
+  member=$(call_member "$1" maintenance/status '{}' | sed -n 's/.*"member_id": *"\([0-9]*\)".*/\1/p') \
+    && call_member "$1" maintenance/alarm "{\"action\":\"ACTIVATE\",\"memberID\":\"$member\",\"alarm\":\"$2\"}" >/dev/null \
+    || fail "etcd on $(name_of "$1") took no alarm; that needs a quorum, see deploy/lab status"
+  say "raised the alarm $2 for the member on $(name_of "$1"); the cluster refuses writes"
+}
+
+alarms_on() { # HOST
+  etcd_is_healthy "$1" || call_member "$1" maintenance/alarm '{"action":"GET"}' 1 | grep -oE 'NOSPACE|CORRUPT' | sort -u || true
+}
+
+is_healthy_once_disarmed() { # HOST
+  ! etcd_is_healthy "$1" || return 0
+  if [[ -n $(alarms_on "$1") ]] && etcdctl_in_host "$1" alarm disarm >/dev/null; then say "$(name_of "$1"): alarms disarmed"; fi
+  return 1
+}
+
+troubles_of() { # HOST
+  local trouble
+  for trouble in hide close-peer-port; do ! drops_packets "$trouble" "$1" || echo "$trouble"; done
+  ! is_slow "$1" || echo slow
+  for trouble in $(alarms_on "$1"); do echo "alarm-${trouble,,}"; done
+}
+
+end_troubles() { # HOST
+  local trouble
+  for trouble in hide close-peer-port; do
+    drops_packets "$trouble" "$1" || continue
+    nft delete table bridge "$(table_of "$trouble" "$1")"
+    say "$(name_of "$1"): the firewall rule of $trouble is gone"
+  done
+  if is_slow "$1"; then kill_cgroup "slow$1"; say "$(name_of "$1"): etcd stalls no more"; fi
+}
