@@ -27,7 +27,7 @@ new_cluster() {
 empty_member() {
   as_root "$1" <<END
 systemctl kill --signal=KILL etcd2 2>/dev/null; systemctl stop etcd2 2>/dev/null
-rm -rf /run/systemd/system/etcd2.service* /run/systemd/system.control /run/quorate
+rm -rf /run/systemd/system/etcd2.service* /run/systemd/system.control /run/quorate-settings
 systemctl --quiet --no-reload enable etcd2
 find $data -mindepth 1 -delete
 systemctl daemon-reload

@@ -36,7 +36,7 @@ public abstract class HostContract {
     /// The copy is left in place, because no action deletes data.
     private static final String COPY = "contract-copy";
 
-    private static final String SETTINGS = "/run/quorate/zz-quorate-contract.env";
+    private static final String SETTINGS = "/run/quorate-settings/zz-quorate-contract.env";
     private static final String DROP_IN = """
         [Service]
         Environment="QUORATE_CONTRACT=a=b,c"

@@ -232,7 +232,7 @@ final class HostActions {
     private static Optional<String> notOurSettings(String path, String owner) {
         return ScriptArguments.isOurSettings(path) && ScriptArguments.isUser(owner)
                 ? Optional.empty()
-                : Optional.of("We only write and remove /run/quorate/zz-quorate-* for a plain user");
+                : Optional.of("We only write and remove /run/quorate-settings/zz-quorate-* for a plain user");
     }
 
     private static Optional<String> notASnapshot(Action.SendSnapshot sent) {

@@ -1,5 +1,6 @@
 package dev.quorate.host;
 
+import dev.quorate.core.cluster.Repairs;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
@@ -54,11 +55,12 @@ final class ScriptArguments {
 
     /// Accepts our own settings files, which our drop-ins name and which vanish at the next boot.
     static boolean isOurSettings(String path) {
-        var start = "/run/quorate/zz-quorate-";
         return isPath(path)
-                && path.startsWith(start)
-                && path.length() > start.length()
-                && path.indexOf('/', start.length()) < 0;
+                && Stream.of(Repairs.SETTINGS, Repairs.FORMER_SETTINGS)
+                        .map(directory -> directory + "/" + Repairs.PREFIX)
+                        .anyMatch(start -> path.startsWith(start)
+                                && path.length() > start.length()
+                                && path.indexOf('/', start.length()) < 0);
     }
 
     static boolean isUser(String text) {

@@ -24,7 +24,7 @@ describe_pod() { # PROPERTIES-OF-KUBELET
   [ -f "$file" ] || file=$parked
   say manifest-file "$file"
   # A drop-in of ours mounts another manifest over it at kubelet's next start.
-  ours=$(printf '%s\n' "$1" | sed -n 's/.*"\(\/run\/quorate\/zz-quorate-[A-Za-z0-9]*\.yaml\)".*/\1/p')
+  ours=$(printf '%s\n' "$1" | sed -n 's/.*"\(\/run\/quorate\(-settings\)\?\/zz-quorate-[A-Za-z0-9]*\.yaml\)".*/\1/p')
   say manifest "$(head -c 65536 -- "${ours:-$file}" | tr -d '\000')"
   for pid in $(pod_processes); do say pod-process "$pid $(ps -o etimes= -p "$pid" | tr -d ' ')"; done
   ! command -v ctr >/dev/null || say ctr yes

@@ -274,8 +274,8 @@ if [ -n "$unit" ]; then
   [ -n "$1$brief" ] || last_lines
 fi
 
-# Settings files of ours that a drop-in of ours names.
-for file in /run/quorate/zz-quorate-*; do
+# Settings files of ours that a drop-in of ours names; stored plans may have theirs in /run/quorate.
+for file in /run/quorate-settings/zz-quorate-* /run/quorate/zz-quorate-*; do
   [ ! -f "$file" ] || say settings-of-ours "$(sha256sum -- "$file")"
 done
 

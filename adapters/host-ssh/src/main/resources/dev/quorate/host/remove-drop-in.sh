@@ -1,4 +1,4 @@
-# remove-drop-in.sh PATH: removes this one file, and its directory when that is empty then.
+# remove-drop-in.sh PATH: removes this one file, and its directory when that is root's and empty then.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
@@ -11,6 +11,6 @@ case $path in */kubelet.service.d/*)
 esac
 rm -f -- "$path" || exit 3
 sync -- "${path%/*}" 2>/dev/null
-rmdir -- "${path%/*}" 2>/dev/null
+[ ! -O "${path%/*}" ] || rmdir -- "${path%/*}" 2>/dev/null
 echo "$path is gone"
 exit 0

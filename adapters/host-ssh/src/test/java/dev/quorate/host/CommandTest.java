@@ -113,6 +113,10 @@ final class CommandTest {
     void only_our_own_settings_files_may_be_touched() {
         assertThat(ScriptArguments.isOurSettings("/run/quorate/zz-quorate-1.yaml"))
                 .isTrue();
+        assertThat(ScriptArguments.isOurSettings("/run/quorate-settings/zz-quorate-1.yaml"))
+                .isTrue();
+        assertThat(ScriptArguments.isOurSettings("/run/quorate-other/zz-quorate-1.yaml"))
+                .isFalse();
         assertThat(ScriptArguments.isOurSettings("/run/quorate/zz-quorate-")).isFalse();
         assertThat(ScriptArguments.isOurSettings("/run/quorate/other.yaml")).isFalse();
         assertThat(ScriptArguments.isOurSettings("/run/quorate/zz-quorate-/../../etc/passwd"))

@@ -159,7 +159,7 @@ public sealed interface HostView {
     /// - `mainPid`: zero when no process runs
     /// - `enablement`: its behavior at boot, in systemd's terms: enabled, disabled, static, masked-runtime
     /// - `configFile`: the file that `--config-file` names; with one, etcd ignores variables and flags
-    /// - `settingsFiles`: our files in /run/quorate
+    /// - `settingsFiles`: our files in /run, which our drop-ins name
     record UnitFacts(
             String name,
             String fragmentPath,

@@ -8,6 +8,12 @@ public final class Repairs {
     /// The prefix of our drop-ins and settings files. `zz` sorts after every other drop-in.
     public static final String PREFIX = "zz-quorate-";
 
+    /// Where our settings files go on a host. Only root writes there, and a boot empties it.
+    public static final String SETTINGS = "/run/quorate-settings";
+
+    /// Where stored plans may have them. A bot that runs on the host owns that directory, so no new plan names it.
+    public static final String FORMER_SETTINGS = "/run/quorate";
+
     /// The file names that the manuals use.
     private static final Set<String> OF_MANUALS = Set.of("99-restore.conf", "98-force-new-cluster.conf");
 

@@ -64,7 +64,7 @@ final class SimulatedHost {
     long freeBytes = 800 * MIB;
     Optional<MemberId> log = Optional.empty();
     final TreeMap<String, String> files = new TreeMap<>();
-    /// Files of ours in /run/quorate.
+    /// Our settings files.
     final TreeMap<String, String> settingsFiles = new TreeMap<>();
     /// The other entries in the data directory.
     final TreeSet<String> entries = new TreeSet<>();

@@ -101,7 +101,7 @@ public record Overrides(String path, String content, Optional<Companion> compani
     }
 
     static String settingsFile(String stamp, String ending) {
-        return "/run/quorate/" + Repairs.PREFIX + stamp + ending;
+        return Repairs.SETTINGS + "/" + Repairs.PREFIX + stamp + ending;
     }
 
     static String header() {
