@@ -64,7 +64,7 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
     /// Completes a brief look with the facts of the last whole look in the same boot.
     Optional<Facts> facts(Facts whole) {
         var bootId = report.text("boot").replace("-", "");
-        return report.has("end") && bootId.equals(whole.bootId())
+        return report.has("end") && !report.has("unanswered") && !isGarbled(report) && bootId.equals(whole.bootId())
                 ? Optional.of(new Facts(
                         report.text("machine"),
                         bootId,
@@ -79,6 +79,13 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                         whole.symptoms(),
                         whole.toolVersions()))
                 : Optional.empty();
+    }
+
+    /// Whether busctl printed something that is no reply of systemd. That says nothing about the unit.
+    static boolean isGarbled(Report report) {
+        return report.value("properties")
+                .filter(reply -> UnitReading.of(reply).isEmpty())
+                .isPresent();
     }
 
     /// Returns the data directory without a trailing slash, if it is known and is a path that we may look at.
@@ -185,11 +192,15 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
                         .isEmpty()) {
             return new Foreign(foreign.get());
         }
-        return unit().<Owner>map(Unit::new).orElseGet(() -> new Nobody(portOwners.words() + "; " + notInstalled()));
+        return unit().<Owner>map(Unit::new).orElseGet(() -> new Nobody(portOwners.words() + "; " + whyNoUnit()));
     }
 
-    private String notInstalled() {
+    private String whyNoUnit() {
         var unit = report.text("unit");
+        if (UnitReading.of(report.text("properties")).filter(UnitReading::isInstalled).isPresent()) {
+            return unit + " is installed, but " + Container.MANIFEST
+                    + " is missing, or is no manifest of under 64 KiB with a container called etcd";
+        }
         return unit.isEmpty()
                 ? "none of etcd2.service, etcd-member.service and etcd.service is installed, nor another unit whose"
                         + " file starts etcd"

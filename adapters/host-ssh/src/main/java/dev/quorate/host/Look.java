@@ -240,7 +240,15 @@ final class Look {
                     "it has no busctl, which comes with systemd",
                     "Host plans need a host that runs systemd."));
         }
-        if (!report.has("end") && exited.status() == 0) {
+        if (report.has("unanswered")) {
+            return new Unseen(unreached(
+                    host,
+                    start,
+                    Obstacle.OTHER,
+                    "systemd does not answer there" + redaction.aside(report.text("unanswered")),
+                    "See whether systemd and D-Bus run on " + host + ": `systemctl status dbus`."));
+        }
+        if (HostReading.isGarbled(report) || (!report.has("end") && exited.status() == 0)) {
             return new Unseen(unreadableReport(host, start));
         }
         if (!report.has("end")) {

@@ -1,8 +1,7 @@
 package dev.quorate.host;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.cluster.HostView.ConfigFile;
 import dev.quorate.core.cluster.HostView.DropIn;
 import dev.quorate.core.cluster.HostView.UnitFacts;
@@ -13,24 +12,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A unit's properties, read from systemd's bus as JSON. Each value is exact; none is parsed from prose.
+/// A unit's properties, read from systemd's bus. Each value is exact; none is parsed from prose.
 final class UnitReading {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private final Map<String, JsonNode> unit;
 
-    private final JsonNode unit;
-
-    private UnitReading(JsonNode unit) {
+    private UnitReading(Map<String, JsonNode> unit) {
         this.unit = unit;
     }
 
-    /// Returns empty if `json` is not the output of `busctl --json=short call ... GetAll`.
-    static Optional<UnitReading> of(String json) {
-        try {
-            var properties = JSON.readTree(json).path("data").path(0);
-            return properties.isObject() ? Optional.of(new UnitReading(properties)) : Optional.empty();
-        } catch (JsonProcessingException e) {
-            return Optional.empty();
-        }
+    /// Returns empty if `reply` is not the output of `busctl call ... GetAll`.
+    static Optional<UnitReading> of(String reply) {
+        return BusReply.properties(reply).map(UnitReading::new);
     }
 
     boolean isInstalled() {
@@ -137,7 +129,7 @@ final class UnitReading {
     }
 
     private JsonNode value(String name) {
-        return unit.path(name).path("data");
+        return unit.getOrDefault(name, MissingNode.getInstance());
     }
 
     private String text(String name) {

@@ -34,7 +34,7 @@ describe_pod() { # PROPERTIES-OF-KUBELET
 # What `docker run` or `podman run` reads besides its words: files of variables, and where named volumes lie.
 describe_container() { # PROPERTIES
   say uptime "$(cut -d . -f 1 /proc/uptime)"
-  printf '%s\n' "$1" | sed -n 's/.*"ExecStart":{"type":"[^"]*","data":\[\["[^"]*",\["\([^]]*\).*/\1/p' | sed 's/","/\n/g' | awk '
+  printf '%s\n' "$1" | sed -n 's/.*"ExecStart" a([a-z]*) [1-9][0-9]* "[^"]*" [0-9]* "//; T; s/" \(true\|false\) .*//; s/" "/\n/g; p' | awk '
     NR == 1 { engine = $0 ~ /docker$/ ? "docker" : "podman" }
     /^--[a-z-]+=/ { option = $0; sub(/=.*/, "", option); sub(/^[^=]*=/, "") }
     option == "--env-file" { print "file", $0 }

@@ -1,12 +1,12 @@
 # follow.sh NOW UNIT CURSOR AGE FROM [CONTAINER]: the unit's journal as JSON lines, from CURSOR on, whose entry comes first if the host
 # still has it; without one from FROM on,
-# in microseconds; without that from AGE microseconds before NOW on. The first line says from when. Ends when stdin does, also when the connection breaks:
+# in microseconds; without that from AGE microseconds before NOW on, which is in nanoseconds. The first line says from when. Ends when stdin does, also when the connection breaks:
 # closing a channel alone would leave the reader running for ever.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
 unit=$2 cursor=$3 container=${6:-}
-from=${5:-$(($1 - $4))}
+from=${5:-$(($1 / 1000 - $4))}
 since=@$((from / 1000000)).$(printf %06d $((from % 1000000)))
 
 echo "from $from"

@@ -24,6 +24,7 @@ first /etc/machine-id; say machine "$line"
 first /proc/sys/kernel/random/boot_id; boot=$line; say boot "$boot"
 first /proc/sys/kernel/hostname; say host "$line"
 if ! command -v busctl >/dev/null; then say lacks busctl end yes; exit 0; fi
+unanswered() { say unanswered "$1" end yes; exit 0; }
 
 [ ! -d /var/lib/rancher/rke2/server/db/etcd ] || say manager rke2
 [ ! -d /var/lib/rancher/k3s/server/db/etcd ] || say manager k3s
@@ -103,6 +104,8 @@ unit=${holder:-$unit}
 [ -n "$unit" ] || [ ! -f "$manifest" ] || unit=kubelet.service
 [ -n "$unit" ] || unit=$(choose)
 [ -n "$unit" ] || [ ! -f "$parked" ] || unit=kubelet.service
+# No unit is found either where systemd does not answer.
+[ -n "$unit" ] || said=$(systemctl show --property=Version 2>&1) || unanswered "systemctl: $said"
 say unit "$unit"
 
 # systemd's own path of a unit: each byte that is no letter or digit is _xx.
@@ -121,27 +124,33 @@ escape() {
 # The caller reads systemd's answer whole; here only what says where to look next.
 hints() {
   printf '%s\n' "$1" | sed -n 'h
-    s/.*"ExecStart":{"type":"[^"]*","data":\[\["\([^"\\]*\)".*/program \1/p; g
-    s/.*"ExecStart":{"type":"[^"]*","data":\[\["[^"]*\/[a-z]*sh",\["[^"]*",\("-[a-bd-z]*",\)*"\(\/[^"\\]*\)".*/script \2/p; g
+    s/.*"ExecStart" a([a-z]*) [1-9][0-9]* "\([^"\\]*\)".*/program \1/p; g
+    s/.*"ExecStart" a([a-z]*) [1-9][0-9]* "[^"]*\/[a-z]*sh" [0-9]* "[^"]*" \("-[a-bd-z]*" \)*"\(\/[^"\\]*\)".*/script \2/p; g
     s/.*"ETCD_DATA_DIR=\([^"\\]*\)".*/directory \1/p; g
     s/.*"--*data-dir=\([^"\\]*\)".*/directory \1/p; g
-    s/.*"--*data-dir","\([^"\\]*\)".*/directory \1/p; g
+    s/.*"--*data-dir" "\([^"\\]*\)".*/directory \1/p; g
     s/.* --*data-dir[= ]\(\/[^" \\]*\).*/directory \1/p; g
     s/.*"--*config-file=\([^"\\]*\)".*/config \1/p; g
-    s/.*"--*config-file","\([^"\\]*\)".*/config \1/p; g
+    s/.*"--*config-file" "\([^"\\]*\)".*/config \1/p; g
     s/.*"ETCD_CONFIG_FILE=\([^"\\]*\)".*/config \1/p; g
     s/.*"ETCD_PEER_CERT_FILE=\([^"\\]*\)".*/certificate \1/p; g
     s/.*"--*peer-cert-file=\([^"\\]*\)".*/certificate \1/p; g
-    s/.*"--*peer-cert-file","\([^"\\]*\)".*/certificate \1/p; g
+    s/.*"--*peer-cert-file" "\([^"\\]*\)".*/certificate \1/p; g
     s/.* --*peer-cert-file[= ]\(\/[^" \\]*\).*/certificate \1/p; g
     t now
     :now
-    s/.*"EnvironmentFiles":{"type":"a(sb)","data":\[\[\([^}]*\)\]\]}.*/\1/
+    s/.*"EnvironmentFiles" a(sb) [1-9][0-9]* "/"/
     t files
     d
     :files
-    s/\],\[/\n/g
-    s/"\([^"\\]*\)",[a-z]*/settings \1/gp'
+    s/ "[A-Z].*//
+    s/" [a-z]* "/"\n"/g
+    s/"\([^"\\]*\)"\( [a-z]*\)\?/settings \1/gp'
+}
+
+# busctl escapes apostrophes, and the bytes of a letter that is not ASCII. A path may have both.
+with_letters() {
+  printf %b "$(printf %s "$1" | sed 's/\\\\/\\0134\\0134/g; s/\\\([a-z"]\)/\\0134\1/g; s/\\\([23][0-7][0-7]\)/\\0\1/g; s/\\'\''/'\''/g')"
 }
 
 # Drop-ins in systemd's order of precedence: path by path; in each etcd-member.service.d before etcd-.service.d, and
@@ -211,7 +220,7 @@ last_lines() {
     [ -n "$(pod_processes)" ] || say last-lines "$(tail -n 30 -- "$(pod_log)" 2>/dev/null | cut -d ' ' -f 4-)"
     return 0
   fi
-  case $properties in *'"ActiveState":{"type":"s","data":"active"}'*) return 0 ;; esac
+  case $properties in *'"ActiveState" s "active"'*) return 0 ;; esac
   say last-lines "$(timeout -k 1 1 journalctl --quiet --no-pager --output=cat --lines=30 --unit="$unit")"
 }
 
@@ -243,14 +252,17 @@ tools() {
 if [ -n "$unit" ]; then
   escape "$unit"
   # No interface named is all of them, as `systemctl show` asks.
-  properties=$(busctl --json=short call org.freedesktop.systemd1 "$path" org.freedesktop.DBus.Properties GetAll s '')
+  properties=$(busctl call org.freedesktop.systemd1 "$path" org.freedesktop.DBus.Properties GetAll s '' 2>&1) ||
+    unanswered "busctl: $properties"
+  properties=${properties##*"$newline"}
   say properties "$properties"
+  case $properties in *\\[23\']*) properties=$(with_letters "$properties") ;; esac
   drop_ins
   starts=$program
   # A brief look knows the directory, and the program is not looked at; only files with settings may be new.
   case $brief$properties in
     *config-file* | *ETCD_CONFIG_FILE*) found=$(hints "$properties") ;;
-    /*'"EnvironmentFiles":{"type":"a(sb)","data":[]}'*) found= ;;
+    /*'"EnvironmentFiles" a(sb) 0 '*) found= ;;
     *) found=$(hints "$properties") ;;
   esac
   case $unit$properties in

@@ -6,6 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -69,6 +72,17 @@ final class CommandTest {
                 .startsWith("sudo -n timeout -k 1 ");
         assertThat(Command.of(Script.FOLLOW, "etcd2.service").endlessLine("core", Duration.ofHours(1)))
                 .contains("sudo -n timeout -k 1 3600.000");
+    }
+
+    /// The `date` of uutils before 0.9 prints nine digits for `%6N`.
+    @Test
+    void the_journal_is_followed_from_now_with_a_date_that_ignores_widths(@TempDir Path programs) throws Exception {
+        var date = Files.writeString(programs.resolve("date"), "#!/bin/sh\necho 1795361828123456789\n");
+        assertThat(date.toFile().setExecutable(true)).isTrue();
+        var line = Command.of(Script.FOLLOW, "no-such.service", "", "1000000", "")
+                .endlessLine("root", Duration.ofSeconds(1));
+        assertThat(shell("PATH=" + programs + ":$PATH; (" + line + ") </dev/null 2>/dev/null | head -n 1"))
+                .isEqualTo("from 1795361827123456\n");
     }
 
     @Test

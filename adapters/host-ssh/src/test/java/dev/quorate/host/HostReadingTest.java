@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class HostReadingTest {
-    private static final String NO_FLAGS = "\"User\":{\"data\":\"etcd\"}";
+    private static final String NO_FLAGS = "User s 'etcd'";
     private static final Instant MIDDLE = Instant.parse("2026-11-22T15:37:08Z");
 
     @Test
@@ -69,12 +69,10 @@ final class HostReadingTest {
     /// A timeout from a slow stop is no reason to give a start more time.
     @Test
     void a_timeout_counts_for_a_unit_that_was_never_ready() {
-        var json = """
-            {"data":[{"Result":{"data":"timeout"},"ExecMainStartTimestampMonotonic":{"data":500},
-            "ActiveEnterTimestampMonotonic":{"data":%s}}]}\
-            """;
-        assertThat(UnitReading.of(json.formatted("0")).orElseThrow().result()).isEqualTo("timeout");
-        assertThat(UnitReading.of(json.formatted("600")).orElseThrow().result()).isEmpty();
+        var reply = Fixtures.reply(
+                "Result s 'timeout'", "ExecMainStartTimestampMonotonic t 500", "ActiveEnterTimestampMonotonic t %s");
+        assertThat(UnitReading.of(reply.formatted("0")).orElseThrow().result()).isEqualTo("timeout");
+        assertThat(UnitReading.of(reply.formatted("600")).orElseThrow().result()).isEmpty();
     }
 
     @Test
@@ -131,10 +129,9 @@ final class HostReadingTest {
 
     @Test
     void a_settings_file_beats_the_unit_and_unset_beats_both() {
-        var json = "{\"data\":[{\"LoadState\":{\"data\":\"loaded\"},\"Id\":{\"data\":\"etcd.service\"},"
-                + "\"Environment\":{\"data\":[\"A=unit\",\"B=unit\",\"C=unit\",\"D=unit\"]},"
-                + "\"UnsetEnvironment\":{\"data\":[\"C\",\"D=other\"]}}]}";
-        var unit = UnitReading.of(json)
+        var reply = Fixtures.reply(
+                "Environment as 4 'A=unit' 'B=unit' 'C=unit' 'D=unit'", "UnsetEnvironment as 2 'C' 'D=other'");
+        var unit = UnitReading.of(reply)
                 .orElseThrow()
                 .facts(List.of(), List.of("A=first\nB=first", "B=\"second\""), Optional.empty(), List.of());
         assertThat(unit.environment())
@@ -143,25 +140,24 @@ final class HostReadingTest {
 
     @Test
     void a_user_that_the_unit_does_not_name_is_not_made_up() {
-        assertThat(unitOf("\"User\":{\"data\":\"\"}", "").user()).isEmpty();
-        assertThat(unitOf("\"User\":{\"data\":\"etcd\"}", "").user()).isEqualTo("etcd");
+        assertThat(unitOf("User s ''", "").user()).isEmpty();
+        assertThat(unitOf("User s 'etcd'", "").user()).isEqualTo("etcd");
     }
 
     @Test
     void what_a_boot_makes_of_the_unit_is_told_in_systemds_words() {
-        assertThat(unitOf("\"UnitFileState\":{\"data\":\"disabled\"}", "").startsAtBoot())
+        assertThat(unitOf("UnitFileState s 'disabled'", "").startsAtBoot())
                 .isFalse();
-        assertThat(unitOf("\"UnitFileState\":{\"data\":\"enabled\"}", "").startsAtBoot())
+        assertThat(unitOf("UnitFileState s 'enabled'", "").startsAtBoot())
                 .isTrue();
-        assertThat(unitOf("\"UnitFileState\":{\"data\":\"enabled-runtime\"}", "")
+        assertThat(unitOf("UnitFileState s 'enabled-runtime'", "")
                         .enablement())
                 .isEqualTo("enabled-runtime");
     }
 
     @Test
     void a_slash_at_the_end_of_the_data_directory_means_nothing() {
-        var properties = "{\"data\":[{\"LoadState\":{\"data\":\"loaded\"},\"Id\":{\"data\":\"etcd.service\"},"
-                + "\"Environment\":{\"data\":[\"ETCD_DATA_DIR=/var/lib/etcd2/\"]}}]}";
+        var properties = Fixtures.reply("Id s 'etcd.service'", "Environment as 1 'ETCD_DATA_DIR=/var/lib/etcd2/'");
         var report = new Report(List.of(
                 new Report.Pair("unit", "etcd.service"),
                 new Report.Pair("properties", properties),
@@ -194,7 +190,7 @@ final class HostReadingTest {
             arguments("--config-file=/etc/etcd.yaml", "--name=flag"),
             arguments("--config-file", "/etc/etcd.yaml", "--name=flag"),
             arguments("-config-file=/etc/etcd.yaml"),
-            "\"Environment\":{\"data\":[\"ETCD_CONFIG_FILE=/etc/etcd.yaml\",\"ETCD_NAME=variable\"]}",
+            "Environment as 2 'ETCD_CONFIG_FILE=/etc/etcd.yaml' 'ETCD_NAME=variable'",
         }) {
             var unit = unitOf(flags, "config-file\0/etc/etcd.yaml\0config\0name: file\ndata-dir: /var/lib/etcd\0");
             assertThat(unit.configFile())
@@ -208,10 +204,8 @@ final class HostReadingTest {
 
     @Test
     void the_flags_file_beats_the_variables_and_each_is_read_by_its_own_name() {
-        var both = arguments("--config-file=/etc/flag.yaml")
-                + ",\"Environment\":{\"data\":[\"ETCD_CONFIG_FILE=/etc/variable.yaml\"]}";
         var unit = unitOf(
-                both,
+                arguments("--config-file=/etc/flag.yaml") + ";Environment as 1 'ETCD_CONFIG_FILE=/etc/variable.yaml'",
                 "config-file\0/etc/variable.yaml\0config\0name: variable\0"
                         + "config-file\0/etc/flag.yaml\0config\0name: flag\0");
         assertThat(unit.setting("ETCD_NAME")).contains("flag");
@@ -238,14 +232,13 @@ final class HostReadingTest {
     }
 
     private static String arguments(String... arguments) {
-        return "\"ExecStart\":{\"data\":[[\"/usr/bin/etcd\",[\"etcd\",\"" + String.join("\",\"", arguments) + "\"]]]}";
+        return Fixtures.execStart(("/usr/bin/etcd " + String.join(" ", arguments)).split(" ", -1));
     }
 
-    /// Returns the facts of a unit with these systemd properties; `besides` is the rest of the look's output.
+    /// Returns the facts of a unit with these properties, separated by `;`. `besides` is the rest of the look's output.
     private static HostView.UnitFacts unitOf(String properties, String besides) {
-        var json = "{\"data\":[{\"LoadState\":{\"data\":\"loaded\"},\"Id\":{\"data\":\"etcd.service\"}," + properties
-                + "}]}";
-        var facts = reading("properties\0" + json + "\0" + besides, Optional.empty())
+        var reply = Fixtures.reply(("LoadState s 'loaded';Id s 'etcd.service';" + properties).split(";", -1));
+        var facts = reading("properties\0" + reply + "\0" + besides, Optional.empty())
                 .facts(MIDDLE);
         return ((HostView.Unit) facts.owner()).facts();
     }
@@ -254,8 +247,8 @@ final class HostReadingTest {
     void what_is_no_answer_of_systemd_is_no_unit() {
         assertThat(UnitReading.of("")).isEmpty();
         assertThat(UnitReading.of("Failed to connect to bus")).isEmpty();
-        assertThat(UnitReading.of("{\"data\":[]}")).isEmpty();
-        assertThat(UnitReading.of("{\"data\":[{\"LoadState\":{\"data\":\"not-found\"}}]}")
+        assertThat(UnitReading.of("as 0")).isEmpty();
+        assertThat(UnitReading.of(Fixtures.reply("LoadState s 'not-found'"))
                         .orElseThrow()
                         .isInstalled())
                 .isFalse();
@@ -295,6 +288,14 @@ final class HostReadingTest {
                 .isEqualTo(new HostView.Nobody(
                         "ports 2379 and 2380 belong to nginx; none of etcd2.service, etcd-member.service and"
                                 + " etcd.service is installed, nor another unit whose file starts etcd"));
+    }
+
+    @Test
+    void a_kubelet_with_a_broken_manifest_is_not_said_to_be_missing() {
+        var report = "manifest\0spec: [\0unit\0kubelet.service\0properties\0"
+                + Fixtures.reply("Id s 'kubelet.service'", "LoadState s 'loaded'") + "\0";
+        assertThat(reading(report, Optional.empty()).facts(MIDDLE).owner().toString())
+                .contains("kubelet.service is installed, but /etc/kubernetes/manifests/etcd.yaml");
     }
 
     @Test

@@ -24,19 +24,26 @@ final class LookingAtSettingsTest {
             value = {
                 "--config-file=/etc/etcd.yaml",
                 "-config-file=/etc/etcd.yaml",
-                "--config-file\",\"/etc/etcd.yaml",
-                "-config-file\",\"/etc/etcd.yaml",
+                "--config-file /etc/etcd.yaml",
+                "-config-file /etc/etcd.yaml",
             })
     void a_configuration_file_is_found_by_its_flag(String argument) throws Exception {
-        var json = "{\"ExecStart\":{\"type\":\"a(sasbttttuii)\",\"data\":[[\"/usr/bin/etcd\",[\"/usr/bin/etcd\",\""
-                + argument + "\"],false]]}}";
-        assertThat(shell("hints \"$1\"", json)).isEqualTo("program /usr/bin/etcd\nconfig /etc/etcd.yaml\n");
+        var reply = Fixtures.reply(Fixtures.execStart(("/usr/bin/etcd " + argument).split(" ", -1)));
+        assertThat(shell("hints \"$1\"", reply)).isEqualTo("program /usr/bin/etcd\nconfig /etc/etcd.yaml\n");
     }
 
     @Test
     void a_configuration_file_is_found_by_its_variable() throws Exception {
-        var json = "{\"Environment\":{\"type\":\"as\",\"data\":[\"A=b\",\"ETCD_CONFIG_FILE=/etc/etcd.yaml\"]}}";
-        assertThat(shell("hints \"$1\"", json)).isEqualTo("config /etc/etcd.yaml\n");
+        var reply = Fixtures.reply("Environment as 2 'A=b' 'ETCD_CONFIG_FILE=/etc/etcd.yaml'");
+        assertThat(shell("hints \"$1\"", reply)).isEqualTo("config /etc/etcd.yaml\n");
+    }
+
+    @Test
+    void each_environment_file_is_found_whatever_letters_its_name_has() throws Exception {
+        var reply = "a{sv} 2 \"EnvironmentFiles\" a(sb) 3 \"/etc/a b\" true \"/etc/z\\303\\274rich\" false"
+                + " \"/etc/bob\\'s\" true \"User\" s \"a\\\\303\\n\"";
+        assertThat(shell("hints \"$(with_letters \"$1\")\"", reply))
+                .isEqualTo("settings /etc/a b\nsettings /etc/zürich\nsettings /etc/bob's\n");
     }
 
     @Test
@@ -73,7 +80,7 @@ final class LookingAtSettingsTest {
     }
 
     private static String shell(String call, String argument) throws IOException, InterruptedException {
-        var text = "set -u\nnewline='\n'\ndirectories=\n" + function("say") + function("hints") + function("settings")
+        var text = "set -u\nnewline='\n'\ndirectories=\n" + function("say") + function("hints") + function("with_letters") + function("settings")
                 + function("config") + function("describe") + call;
         var process = new ProcessBuilder("sh", "-c", text, "look", argument)
                 .redirectErrorStream(true)

@@ -82,16 +82,16 @@ final class LookingForSymptomsTest {
 
     @Test
     void how_the_last_start_ended_is_told_in_systemds_words() {
-        var timeout = symptoms("\"Result\":{\"data\":\"timeout\"},\"TimeoutStartUSec\":{\"data\":90000000}");
+        var timeout = symptoms("Result s 'timeout'", "TimeoutStartUSec t 90000000");
         assertThat(timeout.result()).isEqualTo("timeout");
         assertThat(timeout.startSeconds()).isEqualTo(90);
-        assertThat(symptoms("\"TimeoutStartUSec\":{\"data\":18446744073709551615}")
+        assertThat(symptoms("TimeoutStartUSec t 18446744073709551615")
                         .startSeconds())
                 .isZero();
     }
 
-    private static Symptoms symptoms(String properties) {
-        var report = new Report(List.of(new Report.Pair("properties", "{\"data\":[{" + properties + "}]}")));
+    private static Symptoms symptoms(String... properties) {
+        var report = new Report(List.of(new Report.Pair("properties", Fixtures.reply(properties))));
         return new SymptomsReading(report, new Report(List.of())).symptoms();
     }
 
@@ -119,9 +119,8 @@ final class LookingForSymptomsTest {
 
     @Test
     void the_data_directory_is_found_in_the_text_of_a_shell() throws Exception {
-        var json = "{\"ExecStart\":{\"type\":\"a(sasbttttuii)\",\"data\":[[\"/bin/sh\",[\"/bin/sh\",\"-c\",\"exec etcd"
-                + " --data-dir=/data/etcd --name=a\"],false]]}}";
-        assertThat(shell("hints \"$1\"", json, "", "")).contains("directory /data/etcd\n");
+        var reply = Fixtures.reply(Fixtures.execStart("/bin/sh", "-c", "exec etcd --data-dir=/data/etcd --name=a"));
+        assertThat(shell("hints \"$1\"", reply, "", "")).contains("directory /data/etcd\n");
     }
 
     @Test
@@ -143,13 +142,13 @@ final class LookingForSymptomsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "\"Environment\":{\"data\":[\"ETCD_PEER_CERT_FILE=/etc/peer.pem\"]}",
-                "\"ExecStart\":{\"data\":[\"--peer-cert-file=/etc/peer.pem\"]}",
-                "\"ExecStart\":{\"data\":[\"--peer-cert-file\",\"/etc/peer.pem\"]}",
-                "\"ExecStart\":{\"data\":[\"exec etcd --peer-cert-file /etc/peer.pem --name a\"]}"
+                "Environment as 1 'ETCD_PEER_CERT_FILE=/etc/peer.pem'",
+                "ExecStart as 1 '--peer-cert-file=/etc/peer.pem'",
+                "ExecStart as 2 '--peer-cert-file' '/etc/peer.pem'",
+                "ExecStart as 1 'exec etcd --peer-cert-file /etc/peer.pem --name a'"
             })
     void it_is_found_wherever_the_settings_name_it(String properties) throws Exception {
-        assertThat(shell("hints \"$1\"", "{" + properties + "}", "", "")).contains("certificate /etc/peer.pem\n");
+        assertThat(shell("hints \"$1\"", Fixtures.reply(properties), "", "")).contains("certificate /etc/peer.pem\n");
     }
 
     @Test
@@ -167,9 +166,8 @@ final class LookingForSymptomsTest {
 
     @Test
     void a_script_that_a_shell_is_given_is_read_with_and_without_its_first_line() throws Exception {
-        var json = "{\"ExecStart\":{\"type\":\"a(sasbttttuii)\",\"data\":[[\"/bin/sh\",[\"/bin/sh\",\"-e\","
-                + "\"/opt/run-etcd\",\"now\"],false]]}}";
-        assertThat(shell("hints \"$1\"", json, "", "")).contains("script /opt/run-etcd\n");
+        var reply = Fixtures.reply(Fixtures.execStart("/bin/sh", "-e", "/opt/run-etcd", "now"));
+        assertThat(shell("hints \"$1\"", reply, "", "")).contains("script /opt/run-etcd\n");
         var script = Files.writeString(temporary.resolve("run-etcd"), "exec etcd --initial-cluster-state new\n");
         var report = Report.read(shell("script \"$1\" given", script.toString(), "", ""));
         assertThat(new SymptomsReading(report, report).symptoms().scriptFlags())

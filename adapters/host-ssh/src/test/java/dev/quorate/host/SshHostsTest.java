@@ -172,6 +172,7 @@ final class SshHostsTest {
         for (var odd : List.of(
                 whole.replace("\0wal\0", "\0wal\0A\0wal\0"),
                 "root\0yes\0" + "a\0b\0".repeat(1 << 20) + whole,
+                whole.replace("a{sv}", "Hello"),
                 whole.replace("\0end\0", "\0and\0"))) {
             host.behave(shell -> {
                 shell.say(odd);
@@ -181,6 +182,15 @@ final class SshHostsTest {
             assertThat(unreached.obstacle()).isEqualTo(Obstacle.OTHER);
             assertThat(unreached.why()).isEqualTo("what it answers to a look makes no sense");
         }
+    }
+
+    @Test
+    void a_systemd_that_does_not_answer_is_quoted_and_no_unit_is_said_to_be_missing() {
+        host.behave(shell -> {
+            shell.say("root\0yes\0unit\0etcd.service\0unanswered\0busctl: Failed to connect to bus\0end\0yes\0");
+            shell.exit(0);
+        });
+        assertThat(unreached().why()).isEqualTo("systemd does not answer there (busctl: Failed to connect to bus)");
     }
 
     @Test
