@@ -9,12 +9,16 @@ import java.util.function.Consumer;
 
 /// The end of a write-ahead log, as far as it was read. As in etcd, an entry with a lower index than an earlier one
 /// replaces the entries from that index on. So the last entry in the file is always the last of the log.
-record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote, long commit) {
-    private static final WalEnd NOTHING = new WalEnd(false, 0, 0, 0, 0, 0);
+///
+/// - `snapshot`: the newest snapshot record. etcd ignores it until a state commits its index.
+record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote, long commit, Snapshot snapshot) {
+    private static final WalEnd NOTHING = new WalEnd(false, 0, 0, 0, 0, 0, new Snapshot(0, 0));
     private static final long METADATA = 1;
     private static final long ENTRY = 2;
     static final long STATE = 3;
     private static final long SNAPSHOT = 5;
+
+    record Snapshot(long index, long term) {}
 
     /// The result of reading the last files of a log.
     sealed interface Reading {}
@@ -88,20 +92,21 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
     /// `walpb.Snapshot{index=1, term=2}`.
     private WalEnd after(long type, ProtoFields data) {
         if (type == ENTRY) {
-            return new WalEnd(true, data.number(2), data.number(3), seenTerm, vote, commit);
+            return new WalEnd(true, data.number(2), data.number(3), seenTerm, vote, commit, snapshot);
         }
         if (type == STATE) {
-            return new WalEnd(hasEntry, term, index, data.number(1), data.number(2), Math.max(commit, data.number(3)));
+            var committed = Math.max(commit, data.number(3));
+            return new WalEnd(hasEntry, term, index, data.number(1), data.number(2), committed, snapshot)
+                    .with(snapshot);
         }
-        return type == SNAPSHOT ? afterSnapshot(data.number(1), data.number(2)) : this;
+        return type == SNAPSHOT ? with(new Snapshot(data.number(1), data.number(2))) : this;
     }
 
     /// A snapshot from the leader covers entries that this member never had. Its own is written after its last entry.
-    private WalEnd afterSnapshot(long atIndex, long atTerm) {
-        var committed = Math.max(commit, atIndex);
-        return atIndex > index
-                ? new WalEnd(hasEntry, atTerm, atIndex, seenTerm, vote, committed)
-                : new WalEnd(hasEntry, term, index, seenTerm, vote, committed);
+    private WalEnd with(Snapshot newest) {
+        return newest.index() > index && newest.index() <= commit
+                ? new WalEnd(hasEntry, newest.term(), newest.index(), seenTerm, vote, commit, newest)
+                : new WalEnd(hasEntry, term, index, seenTerm, vote, commit, newest);
     }
 
     private Reading found(WalFile earliest, boolean torn) {

@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 import java.util.stream.IntStream;
 
-/// Reads the records of one write-ahead log file and verifies their checksums. It keeps one record in memory.
+/// Reads the records of one write-ahead log file and verifies their checksums. It keeps one piece in memory.
 /// [WalHead] describes the frames. It tells torn from damaged as etcd does (wal/decoder.go and repair.go of 3.5 and
 /// 3.6). etcd cuts off a torn end, and does not start on a damaged log.
 final class WalRecords {
@@ -18,8 +18,8 @@ final class WalRecords {
     /// A write torn by a crash leaves whole sectors as they were allocated: zero.
     private static final int SECTOR = 512;
 
-    /// An entry is at most one request (1.5 MiB unless configured); etcd 3.4 reads none of 10 MB or more.
-    private static final int LONGEST = 16 * 1024 * 1024;
+    /// Only the file limits a record, so it is read in pieces. All numbers of a record are in its first piece.
+    private static final int PIECE = 128 * SECTOR;
 
     private final InputStream log;
     private final long bytes;
@@ -45,6 +45,7 @@ final class WalRecords {
     /// The result of reading the next record.
     sealed interface Next {}
 
+    /// `data` is complete only in a short record.
     record Whole(long type, ProtoFields data) implements Next {}
 
     /// No more records.
@@ -88,27 +89,37 @@ final class WalRecords {
         if (length + padding > left()) {
             return cutOff();
         }
-        if (length > LONGEST) {
-            return new Damaged("a record at byte " + offset + " claims to be " + length + " bytes long");
-        }
         var start = offset;
-        var data = read((int) length + padding);
-        var record = ProtoFields.of(ByteBuffer.wrap(data, 0, (int) length));
-        return fits(record)
+        var first = piece(start + length + padding);
+        var record = ProtoFields.ofStart(ByteBuffer.wrap(first, 0, (int) Math.min(length, first.length)));
+        var sum = ResumableCrc32c.update(checksum, record.bytes(3));
+        var torn = hasEmptySector(first, start);
+        // The data is the last field, so all that follows the first piece belongs to it.
+        while (offset < start + length + padding) {
+            var from = offset;
+            var piece = piece(start + length + padding);
+            var used = Math.clamp(start + length - from, 0, piece.length);
+            sum = ResumableCrc32c.update(sum, ByteBuffer.wrap(piece, 0, used));
+            torn |= hasEmptySector(piece, from);
+        }
+        return fits(record, sum)
                 ? new Whole(record.number(1), ProtoFields.of(record.bytes(3)))
-                : last && hasEmptySector(data, start)
+                : last && torn
                         ? new Torn()
                         : new Damaged("the record at byte " + start + " does not fit its checksum");
     }
 
+    /// A piece ends with its record or with a sector.
+    private byte[] piece(long endOfRecord) throws IOException {
+        return read((int) Math.min(endOfRecord - offset, PIECE - offset % SECTOR));
+    }
+
     /// A checksum record holds the previous file's final checksum. If that is unknown, the record is trusted.
-    private boolean fits(ProtoFields record) {
+    private boolean fits(ProtoFields record, int sum) {
         var known = checksum;
         var claimed = (int) record.number(2);
         checksum = claimed;
-        return record.number(1) == CHECKSUM
-                ? known == 0 || known == claimed
-                : ResumableCrc32c.update(known, record.bytes(3)) == claimed;
+        return record.number(1) == CHECKSUM ? known == 0 || known == claimed : sum == claimed;
     }
 
     private static boolean hasEmptySector(byte[] data, long start) {

@@ -46,10 +46,19 @@ final class WalEndTest {
         assertThat(read(fresh().entry(2, 5, 9)
                         .snapshot(1000, 4)
                         .entry(4, 1001, 9)
+                        .state(4, 1000)
                         .bytes()))
-                .isEqualTo(end(4, 1001, 1000, 0, false));
-        assertThat(read(fresh().entry(2, 5, 9).entry(2, 6, 9).snapshot(4, 2).bytes()))
-                .isEqualTo(end(2, 6, 4, 0, false));
+                .isEqualTo(end(4, 1001, 1000, 4, false));
+        assertThat(read(fresh().entry(2, 5, 9).entry(2, 6, 9).state(2, 4).snapshot(4, 2).bytes()))
+                .isEqualTo(end(2, 6, 4, 2, false));
+    }
+
+    /// etcd writes the record first and the state second. After a crash in between it starts without that snapshot.
+    @Test
+    void a_snapshot_that_no_state_has_committed_does_not_count() throws IOException {
+        var log = fresh().entry(2, 5, 9).state(2, 4).snapshot(1000, 4);
+        assertThat(read(log.bytes())).isEqualTo(end(2, 5, 4, 2, false));
+        assertThat(read(log.state(5, 5).bytes())).isEqualTo(end(2, 5, 5, 5, false));
     }
 
     @Test
@@ -132,15 +141,20 @@ final class WalEndTest {
     }
 
     @Test
-    void a_length_beyond_reason_is_not_believed() throws IOException {
-        var bytes = fresh().entry(2, 5, 9).zeros(17 * 1024 * 1024).bytes();
-        var at = fresh().entry(2, 5, 9).size();
-        bytes[at + 2] = 1;
-        bytes[at + 3] = 1;
-        assertThat(read(bytes))
-                .isInstanceOfSatisfying(
-                        WalEnd.Damaged.class,
-                        damaged -> assertThat(damaged.why()).contains("claims to be 16842752 bytes long"));
+    void a_record_may_be_as_long_as_its_file_allows() throws IOException {
+        var bytes = fresh().entry(2, 5, 17 * 1024 * 1024).entry(2, 6, 9).bytes();
+        assertThat(read(bytes)).isEqualTo(end(2, 6, 0, 0, false));
+        bytes[16 * 1024 * 1024] ^= 1;
+        assertThat(read(bytes)).isInstanceOf(WalEnd.Damaged.class);
+        Arrays.fill(bytes, 16 * 1024 * 1024, bytes.length, (byte) 0);
+        assertThat(read(bytes)).isEqualTo(end(0, 0, 0, 0, true));
+    }
+
+    @Test
+    void a_record_may_end_anywhere_around_the_end_of_a_piece() throws IOException {
+        for (var size = 65_400; size < 65_540; size++) {
+            assertThat(read(fresh().entry(2, 5, size).state(2, 5).bytes())).isEqualTo(end(2, 5, 5, 2, false));
+        }
     }
 
     /// The host said how long the file is, so the fault is not the log's.

@@ -2,6 +2,7 @@ package dev.quorate.core.database;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Optional;
 
 /// A bolt file. Its first two pages are written alternately and point to everything else. The newer one with a valid
@@ -20,18 +21,20 @@ public final class BoltFile {
 
     private final Bytes bytes;
     private final int pageSize;
+    private final ByteOrder order;
     private final Bucket root;
 
-    private record Meta(int pageSize, long root, long transaction) {}
+    private record Meta(int pageSize, long root, long transaction, ByteOrder order) {}
 
     private BoltFile(Bytes bytes, Meta meta) throws IOException {
         this.bytes = bytes;
         this.pageSize = meta.pageSize();
+        this.order = meta.order();
         this.root = new Bucket(this, page(meta.root()));
     }
 
     public static BoltFile open(Bytes bytes) throws IOException {
-        var start = Window.of(bytes, 0, (int) Math.min(2 * USUAL_PAGE, bytes.size()));
+        var start = Window.of(bytes, 0, (int) Math.min(2 * USUAL_PAGE, bytes.size()), ByteOrder.LITTLE_ENDIAN);
         var first = meta(start, 0);
         var second = first.isPresent() ? meta(start, first.get().pageSize()) : searched(start);
         var newest = first.filter(one -> second.isEmpty() || second.get().transaction() <= one.transaction())
@@ -50,7 +53,7 @@ public final class BoltFile {
             throw new Damage("it points to page " + id + ", which it does not have");
         }
         var start = id * pageSize;
-        var window = Window.of(bytes, start, (int) Math.min(pageSize, bytes.size() - start));
+        var window = Window.of(bytes, start, (int) Math.min(pageSize, bytes.size() - start), order);
         if (window.at(start, Page.HEADER).getLong(0) != id) {
             throw new Damage("page " + id + " says that it is another one");
         }
@@ -73,12 +76,20 @@ public final class BoltFile {
             return Optional.empty();
         }
         var meta = start.at(at + Page.HEADER, META);
+        meta.order(order(meta, 0));
         return meta.getInt(0) == MAGIC
                         && meta.getInt(4) == VERSION
                         && checksum(meta) == meta.getLong(CHECKED)
                         && isPageSize(meta.getInt(8))
-                ? Optional.of(new Meta(meta.getInt(8), meta.getLong(16), meta.getLong(48)))
+                ? Optional.of(new Meta(meta.getInt(8), meta.getLong(16), meta.getLong(48), meta.order()))
                 : Optional.empty();
+    }
+
+    /// The magic number at `at` tells the byte order of the machine that wrote it. s390x is big-endian.
+    static ByteOrder order(ByteBuffer page, int at) {
+        return page.duplicate().order(ByteOrder.BIG_ENDIAN).getInt(at) == MAGIC
+                ? ByteOrder.BIG_ENDIAN
+                : ByteOrder.LITTLE_ENDIAN;
     }
 
     private static boolean isPageSize(int size) {

@@ -101,7 +101,7 @@ public final class EtcdDatabase {
         return entry.isPresent() ? first(entry.get().value(Long.BYTES)) : 0;
     }
 
-    /// etcd's own numbers are big-endian, unlike bolt's.
+    /// etcd's own numbers are big-endian on every machine.
     private static long first(ByteBuffer bytes) throws IOException {
         if (bytes.remaining() < Long.BYTES) {
             throw new Damage("a number in it is too short");

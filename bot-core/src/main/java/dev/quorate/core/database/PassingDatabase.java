@@ -28,6 +28,7 @@ public final class PassingDatabase {
     private final Map<Long, byte[]> kept = new HashMap<>();
     private final Set<Long> roots = new HashSet<>();
     private byte[] page = new byte[USUAL_PAGE];
+    private ByteOrder order = ByteOrder.LITTLE_ENDIAN;
     private int filled;
     private long passed;
     private Optional<StoredMembers> members = Optional.empty();
@@ -54,6 +55,7 @@ public final class PassingDatabase {
 
     private void fill() throws IOException {
         if (passed == 0 && page.length == USUAL_PAGE) {
+            order = BoltFile.order(header(), Page.HEADER);
             var size = header().getInt(Page.HEADER + 8);
             if (Integer.bitCount(size) != 1 || size < USUAL_PAGE || size > LARGEST_PAGE) {
                 throw new Damage("its first page says that pages have " + size + " bytes");
@@ -75,7 +77,7 @@ public final class PassingDatabase {
     }
 
     private ByteBuffer header() {
-        return ByteBuffer.wrap(page).order(ByteOrder.LITTLE_ENDIAN);
+        return ByteBuffer.wrap(page).order(order);
     }
 
     private void keep(long number) {
@@ -98,7 +100,7 @@ public final class PassingDatabase {
         }
         try {
             return isId(
-                    Page.at(new Window(new Sparse(), passed, header), passed).key(0));
+                    Page.at(new Window(new Sparse(), passed, header, order), passed).key(0));
         } catch (Damage | Missing e) {
             return false;
         }

@@ -14,12 +14,21 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
 
     /// Parses a message up to the first bytes that are not valid protobuf.
     public static ProtoFields of(ByteBuffer message) {
+        return of(message, false);
+    }
+
+    /// Parses the start of a message. Of a field that goes on beyond it, the bytes that are there are kept.
+    public static ProtoFields ofStart(ByteBuffer start) {
+        return of(start, true);
+    }
+
+    private static ProtoFields of(ByteBuffer message, boolean cut) {
         var fields = new ProtoFields(new HashMap<>(), new HashMap<>());
         var bytes = message.duplicate();
         try {
             var more = true;
             while (more && bytes.hasRemaining()) {
-                more = fields.add(bytes);
+                more = fields.add(bytes, cut);
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             // The message ends in the middle of a field. The earlier fields are kept.
@@ -36,7 +45,7 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
         return pieces.getOrDefault(field, ByteBuffer.allocate(0));
     }
 
-    private boolean add(ByteBuffer bytes) {
+    private boolean add(ByteBuffer bytes, boolean cut) {
         var tag = varint(bytes);
         var field = (int) (tag >>> 3);
         switch ((int) (tag & 7)) {
@@ -44,7 +53,7 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
             case EIGHT_BYTES -> bytes.position(bytes.position() + Long.BYTES);
             case FOUR_BYTES -> bytes.position(bytes.position() + Integer.BYTES);
             case LENGTH -> {
-                var length = varint(bytes);
+                var length = cut ? Math.min(varint(bytes), bytes.remaining()) : varint(bytes);
                 if (length < 0 || length > bytes.remaining()) {
                     return false;
                 }

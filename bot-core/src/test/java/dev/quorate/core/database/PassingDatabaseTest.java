@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredMembers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +50,27 @@ final class PassingDatabaseTest {
     @ValueSource(ints = {1, 1000, 4096, 32 * 1024})
     void etcd_3_5_16_has_promoted_members_as_learners_in_its_database(int piece) throws IOException {
         assertThat(passing(snapshot(), piece)).isEqualTo(THREE);
+    }
+
+    @Test
+    void the_database_of_a_big_endian_machine_is_read_alike() throws IOException {
+        var turned = BigEndianCopy.of(snapshot());
+        assertThat(passing(turned, 4096)).isEqualTo(THREE);
+        assertThat(end(turned)).isInstanceOf(EtcdDatabase.Found.class).isEqualTo(end(snapshot()));
+    }
+
+    private static EtcdDatabase.Reading end(byte[] file) throws IOException {
+        return EtcdDatabase.end(new Bytes() {
+            @Override
+            public long size() {
+                return file.length;
+            }
+
+            @Override
+            public ByteBuffer read(long offset, int length) {
+                return ByteBuffer.wrap(file).slice((int) offset, length);
+            }
+        });
     }
 
     @Test
