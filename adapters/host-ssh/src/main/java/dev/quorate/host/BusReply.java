@@ -35,7 +35,8 @@ final class BusReply {
                 return Optional.empty();
             }
             var properties = new HashMap<String, JsonNode>();
-            reply.value("a{sv}", 0).forEach(entry -> properties.put(entry.path(0).asText(), entry.path(1)));
+            reply.value("a{sv}", 0)
+                    .forEach(entry -> properties.put(entry.path(0).asText(), entry.path(1)));
             return text.substring(reply.at).isBlank() ? Optional.of(properties) : Optional.empty();
         } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             return Optional.empty();

@@ -94,7 +94,7 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
     }
 
     /// Returns the line for a script that runs until its stdin ends. Its first argument is the host's time of day in
-    /// nanoseconds, read before anything else; not every `date` can give fewer digits. `timeout` only ends a forgotten script.
+    /// nanoseconds, read before anything else. `timeout` only ends a forgotten script.
     String endlessLine(String user, Duration atMost) {
         return "exec sh -c "
                 + quoted("exec " + asRoot(user) + "timeout -k 1 " + seconds(atMost)

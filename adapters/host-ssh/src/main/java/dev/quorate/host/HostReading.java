@@ -197,7 +197,9 @@ record HostReading(Report report, Optional<String> told, Optional<Versions> reme
 
     private String whyNoUnit() {
         var unit = report.text("unit");
-        if (UnitReading.of(report.text("properties")).filter(UnitReading::isInstalled).isPresent()) {
+        if (UnitReading.of(report.text("properties"))
+                .filter(UnitReading::isInstalled)
+                .isPresent()) {
             return unit + " is installed, but " + Container.MANIFEST
                     + " is missing, or is no manifest of under 64 KiB with a container called etcd";
         }

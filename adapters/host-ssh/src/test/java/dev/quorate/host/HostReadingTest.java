@@ -72,7 +72,8 @@ final class HostReadingTest {
         var reply = Fixtures.reply(
                 "Result s 'timeout'", "ExecMainStartTimestampMonotonic t 500", "ActiveEnterTimestampMonotonic t %s");
         assertThat(UnitReading.of(reply.formatted("0")).orElseThrow().result()).isEqualTo("timeout");
-        assertThat(UnitReading.of(reply.formatted("600")).orElseThrow().result()).isEmpty();
+        assertThat(UnitReading.of(reply.formatted("600")).orElseThrow().result())
+                .isEmpty();
     }
 
     @Test
@@ -146,13 +147,9 @@ final class HostReadingTest {
 
     @Test
     void what_a_boot_makes_of_the_unit_is_told_in_systemds_words() {
-        assertThat(unitOf("UnitFileState s 'disabled'", "").startsAtBoot())
-                .isFalse();
-        assertThat(unitOf("UnitFileState s 'enabled'", "").startsAtBoot())
-                .isTrue();
-        assertThat(unitOf("UnitFileState s 'enabled-runtime'", "")
-                        .enablement())
-                .isEqualTo("enabled-runtime");
+        assertThat(unitOf("UnitFileState s 'disabled'", "").startsAtBoot()).isFalse();
+        assertThat(unitOf("UnitFileState s 'enabled'", "").startsAtBoot()).isTrue();
+        assertThat(unitOf("UnitFileState s 'enabled-runtime'", "").enablement()).isEqualTo("enabled-runtime");
     }
 
     @Test

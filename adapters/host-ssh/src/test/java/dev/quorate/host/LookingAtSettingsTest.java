@@ -80,8 +80,8 @@ final class LookingAtSettingsTest {
     }
 
     private static String shell(String call, String argument) throws IOException, InterruptedException {
-        var text = "set -u\nnewline='\n'\ndirectories=\n" + function("say") + function("hints") + function("with_letters") + function("settings")
-                + function("config") + function("describe") + call;
+        var text = "set -u\nnewline='\n'\ndirectories=\n" + function("say") + function("hints")
+                + function("with_letters") + function("settings") + function("config") + function("describe") + call;
         var process = new ProcessBuilder("sh", "-c", text, "look", argument)
                 .redirectErrorStream(true)
                 .start();

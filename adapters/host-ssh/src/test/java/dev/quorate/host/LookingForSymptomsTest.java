@@ -85,8 +85,7 @@ final class LookingForSymptomsTest {
         var timeout = symptoms("Result s 'timeout'", "TimeoutStartUSec t 90000000");
         assertThat(timeout.result()).isEqualTo("timeout");
         assertThat(timeout.startSeconds()).isEqualTo(90);
-        assertThat(symptoms("TimeoutStartUSec t 18446744073709551615")
-                        .startSeconds())
+        assertThat(symptoms("TimeoutStartUSec t 18446744073709551615").startSeconds())
                 .isZero();
     }
 

@@ -49,7 +49,11 @@ final class WalEndTest {
                         .state(4, 1000)
                         .bytes()))
                 .isEqualTo(end(4, 1001, 1000, 4, false));
-        assertThat(read(fresh().entry(2, 5, 9).entry(2, 6, 9).state(2, 4).snapshot(4, 2).bytes()))
+        assertThat(read(fresh().entry(2, 5, 9)
+                        .entry(2, 6, 9)
+                        .state(2, 4)
+                        .snapshot(4, 2)
+                        .bytes()))
                 .isEqualTo(end(2, 6, 4, 2, false));
     }
 

@@ -88,7 +88,8 @@ public enum Distribution {
     }
 
     private static String using(String command) {
-        return "First copy etcd's data on every node, and find the newest. Then use " + command
-                + " as its manual says: that discards all other copies.";
+        return "First copy etcd's data on every node to a safe place, and find the newest. Then use " + command
+                + " as its manual says. The manual has you delete etcd's data on the other nodes, and may want the data"
+                + " directory of that node empty too.";
     }
 }

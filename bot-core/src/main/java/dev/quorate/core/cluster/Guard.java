@@ -151,8 +151,8 @@ public final class Guard {
                                         ? "the whole cluster"
                                         : "member " + alarm.member().hex()) + ".",
                         alarm.kind() == Alarm.Kind.NOSPACE
-                                ? "Make room in the database (`etcdctl compact`, then `defrag`), take the alarm away"
-                                        + " with `etcdctl alarm disarm`, then ask again."
+                                ? "Ask `defragment cluster` for the commands that make room and end with `etcdctl alarm"
+                                        + " disarm`. Then ask again."
                                 : whoIsRight(now)));
     }
 

@@ -1,8 +1,10 @@
 package dev.quorate.core.cluster;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The single table of version-specific etcd behavior that matters to a repair or an upgrade. docs/versions.md shows
 /// the same rows.
@@ -79,6 +81,24 @@ public enum VersionEffect {
             "cannot let revisions jump ahead",
             "put 3.4.27, 3.5.10 or newer there and ask again, or restart every client that keeps a watch cache",
             "etcd-io/etcd#16028"),
+    DEFRAG_MEETS_SNAPSHOT(
+            Moment.DEFRAGMENTING,
+            "up to 3.4.37, 3.5.0 to 3.5.22, 3.6.0 to 3.6.4",
+            "may corrupt its data if the leader sends it a snapshot while it defragments",
+            "defragment only a member that has caught up, while few clients write",
+            "etcd-io/etcd#20650"),
+    DEFRAG_CRASH_PARTS_REVISIONS(
+            Moment.DEFRAGMENTING,
+            "3.5.0 to 3.5.5",
+            "may count other revisions than the others after a crash while it defragments",
+            "do not stop or restart it meanwhile, and compare the data with `health` afterwards",
+            "etcd-io/etcd#14733"),
+    DEFRAG_ERROR_PANICS(
+            Moment.DEFRAGMENTING,
+            "up to 3.4.34, 3.5.0 to 3.5.16",
+            "may panic if a defragmentation fails, as on a full disk",
+            "see first that its disk has room for a second copy of the database",
+            "etcd-io/etcd#18842"),
     EMPTY_MAJORITY_FOUNDS(
             Moment.FOUNDING,
             "all",
@@ -122,6 +142,7 @@ public enum VersionEffect {
         CHANGING_MEMBERS("members change"),
         STARTING_ALONE("one member starts alone, as in `recover cluster`"),
         RESTORING("a snapshot is restored"),
+        DEFRAGMENTING("a member is defragmented"),
         FOUNDING("a member starts without data"),
         UPGRADING("the next minor version comes");
 
@@ -164,6 +185,15 @@ public enum VersionEffect {
         return Arrays.stream(values())
                 .filter(row -> row.moment == moment && row.in(version))
                 .toList();
+    }
+
+    /// Returns a line for each effect that one of these versions has at this moment, each with its line break.
+    public static String warnings(Collection<Version> versions, Moment moment) {
+        return Arrays.stream(values())
+                .filter(row -> row.moment == moment)
+                .flatMap(row -> versions.stream().filter(row::in).min(Version::compareTo).map(row::words).stream())
+                .map(words -> "WARNING: " + words + ".\n")
+                .collect(Collectors.joining());
     }
 
     /// Returns the next unaffected release of the same minor version; empty if all are affected.

@@ -99,8 +99,8 @@ public final class PassingDatabase {
             return false;
         }
         try {
-            return isId(
-                    Page.at(new Window(new Sparse(), passed, header, order), passed).key(0));
+            return isId(Page.at(new Window(new Sparse(), passed, header, order), passed)
+                    .key(0));
         } catch (Damage | Missing e) {
             return false;
         }

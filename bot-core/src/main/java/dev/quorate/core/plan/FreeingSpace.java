@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.VersionEffect;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +32,8 @@ public record FreeingSpace(ClusterState seen, ClusterHealth.Clear health) {
 
     /// Whole sentences with one command a line.
     public String instead() {
-        return "Free space first, on " + place() + " as root, one line after the other:\n"
+        return VersionEffect.warnings(health.versions(), VersionEffect.Moment.DEFRAGMENTING) + "Free space first, on "
+                + place() + " as root, one line after the other:\n"
                 + String.join("\n", commands())
                 + "\n"
                 + "The first line forgets old revisions: a client that watches or pages from one of them has to start"

@@ -8,10 +8,11 @@ record BigEndianCopy(ByteBuffer from, ByteBuffer to) {
     private static final int PAGE = 4096;
 
     static byte[] of(byte[] file) {
-        var copy = new BigEndianCopy(ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN), ByteBuffer.wrap(file.clone()));
+        var turned = file.clone();
+        var copy = new BigEndianCopy(ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN), ByteBuffer.wrap(turned));
         copy.meta(0);
         copy.meta(PAGE);
-        return copy.to.array();
+        return turned;
     }
 
     private void meta(int at) {

@@ -37,8 +37,8 @@ final class InstallationsLabTest {
     void nothing_starts_a_unit_in_etc_while_a_plan_holds_it_down_and_no_trace_is_left() throws InterruptedException {
         var install = "sudo install -m 644 /usr/lib/systemd/system/etcd2.service /etc/systemd/system;"
                 + " sudo systemctl daemon-reload; sudo systemctl unmask etcd2; sudo systemctl enable --force etcd2;";
-        var files = "systemctl cat etcd2; sudo find /etc/systemd /run/systemd/system* /run/quorate-settings/* -ipath '*etcd*' -o"
-                + " -ipath '*quorate*' | sort";
+        var files = "systemctl cat etcd2; sudo find /etc/systemd /run/systemd/system* /run/quorate-settings/* -ipath"
+                + " '*etcd*' -o -ipath '*quorate*' | sort";
         Lab.on(2, install);
         var before = Lab.on(2, files).out();
         try (var bot = LabBot.in(folder, Map.of())) {

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.FreeingSpace;
 import dev.quorate.core.plan.Phrase;
@@ -56,8 +57,9 @@ public final class Defragment implements Runbook {
                                 "Ask `health`, and fix that first.")
                         : refusals.no(
                                 "A member answers nobody meanwhile, so the moment is yours to choose.",
-                                "Ask `save snapshot`. Then, with your certificates, one at a time and `health` after"
-                                        + " each:"
+                                VersionEffect.warnings(now.health().versions(), VersionEffect.Moment.DEFRAGMENTING)
+                                        + "Ask `save snapshot`. Then, with your certificates, one at a time and"
+                                        + " `health` after each:"
                                         + commands(now)));
     }
 

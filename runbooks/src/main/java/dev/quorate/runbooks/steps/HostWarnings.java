@@ -20,8 +20,9 @@ public final class HostWarnings {
             remarks.addAll(BesideDisk.in(seen, health).words());
         }
         if (seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)) {
-            remarks.add("etcd is a static pod: while kubelet is stopped, the other pods of that node run on, and"
-                    + " Kubernetes may call the node NotReady");
+            remarks.add("etcd is a static pod, so I stop kubelet where I work. Within a minute that node is NotReady"
+                    + " and its pods leave their Services. By default they are evicted five minutes later. A halted"
+                    + " run keeps kubelet stopped");
         }
         for (var host : seen.hosts()) {
             switch (host) {
