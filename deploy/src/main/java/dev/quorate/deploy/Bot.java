@@ -219,10 +219,11 @@ final class Bot {
     private Engine.Watched watched(Access access, ClusterSettings cluster) {
         var ports = access.into(cluster);
         ports.open().forEach(opened::push);
-        return new Engine.Watched(
+        return Engine.Watched.of(
                 cluster.inventory(),
                 new FencedEtcd(ports.etcd(), this::mayAct),
-                new FencedHosts(ports.hosts(), this::mayAct));
+                new FencedHosts(ports.hosts(), this::mayAct),
+                new SystemResolver());
     }
 
     /// Also writes the line to our own log. If systemd's journal is forwarded, that is another witness.

@@ -1,6 +1,5 @@
 package dev.quorate.deploy;
 
-import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.UpgradeLook;
 import dev.quorate.core.notice.UpgradeText;
 import dev.quorate.core.port.Clock;
@@ -31,8 +30,7 @@ record CheckUpgradeCommand(Call.CheckUpgrade call, Clock clock, Streams streams)
             try (var _ = streams.waiting("looking")) {
                 new ClusterLook(clock, CheckCommand.LOOK).at(connected);
             }
-            var seen = new UpgradeLook(
-                            new Engine.Watched(connected.inventory(), connected.etcd(), connected.hosts()), clock)
+            var seen = new UpgradeLook(connected.watched(new SystemResolver()), clock)
                     .at(call.to(), streams.err()::println);
             var now = clock.now();
             streams.print(

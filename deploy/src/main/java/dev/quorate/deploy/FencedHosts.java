@@ -20,6 +20,11 @@ record FencedHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
     }
 
     @Override
+    public void reachAs(Address name, Address configured) {
+        hosts.reachAs(name, configured);
+    }
+
+    @Override
     public Outcome act(Action.OnHost action, Duration deadline) {
         return mayAct.getAsBoolean() ? hosts.act(action, deadline) : FencedEtcd.LEADS_NO_MORE;
     }

@@ -75,9 +75,12 @@ record HealthCommand(Call.Health call, Clock clock, Streams streams) {
 
     private int tell(List<ConnectedCluster> connectedClusters) throws InterruptedException {
         var looks = new HealthLooks(UnaryOperator.identity(), clock);
+        var clusters = connectedClusters.stream()
+                .map(connected -> connected.watched(new SystemResolver()))
+                .toList();
         var shown = new HashMap<String, String>();
         while (true) {
-            var all = look(looks, connectedClusters);
+            var all = look(looks, clusters);
             for (var told : all) {
                 if (!told.state().equals(shown.put(told.cluster(), told.state()))) {
                     print(told);
@@ -90,10 +93,10 @@ record HealthCommand(Call.Health call, Clock clock, Streams streams) {
         }
     }
 
-    private List<Told> look(HealthLooks looks, List<ConnectedCluster> connectedClusters) throws InterruptedException {
+    private List<Told> look(HealthLooks looks, List<Engine.Watched> clusters) throws InterruptedException {
         try (var _ = streams.waiting("looking")) {
-            return BatchRunner.each(connectedClusters, watch -> {
-                var seen = looks.at(new Engine.Watched(watch.inventory(), watch.etcd(), watch.hosts()));
+            return BatchRunner.each(clusters, cluster -> {
+                var seen = looks.at(cluster);
                 var healthy = HealthText.isHealthy(seen);
                 return new Told(
                         seen.name().value(),

@@ -19,6 +19,7 @@ public final class Main {
     }
 
     public static void main(String[] arguments) {
+        SystemResolver.outlastOutages();
         System.exit(new Main(System.out, System.err).run(arguments));
     }
 

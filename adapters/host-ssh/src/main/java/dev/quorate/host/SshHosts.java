@@ -30,6 +30,12 @@ public final class SshHosts implements HostPort, AutoCloseable {
     /// a result drops its connection.
     private final Map<Address, SshConnection> linksForData = new ConcurrentHashMap<>();
 
+    /// The configured name to dial for a host that goes by another.
+    private final Map<Address, Address> dialed = new ConcurrentHashMap<>();
+
+    private final SshSettings settings;
+    private final Map<Address, Integer> clientPorts;
+
     /// Uses a `Redaction` that knows none of our own secrets.
     public SshHosts(SshSettings settings, Clock clock) {
         this(settings, clock, new Redaction());
@@ -45,7 +51,15 @@ public final class SshHosts implements HostPort, AutoCloseable {
         this.clock = clock;
         this.redaction = redaction;
         this.dialer = new Dialer(settings, clock);
-        this.look = new Look(clock, redaction, settings.clientPorts());
+        this.settings = settings;
+        this.clientPorts = new ConcurrentHashMap<>(settings.clientPorts());
+        this.look = new Look(clock, redaction, clientPorts);
+    }
+
+    @Override
+    public void reachAs(Address name, Address configured) {
+        dialed.put(name, configured);
+        Optional.ofNullable(settings.clientPorts().get(configured)).ifPresent(port -> clientPorts.put(name, port));
     }
 
     @Override
@@ -108,10 +122,12 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     private SshConnection link(Address host) {
-        return links.computeIfAbsent(host, address -> new SshConnection(address, dialer, idle));
+        return links.computeIfAbsent(
+                dialed.getOrDefault(host, host), address -> new SshConnection(address, dialer, idle));
     }
 
     private SshConnection linkForData(Address host) {
-        return linksForData.computeIfAbsent(host, address -> new SshConnection(address, dialer, idle));
+        return linksForData.computeIfAbsent(
+                dialed.getOrDefault(host, host), address -> new SshConnection(address, dialer, idle));
     }
 }

@@ -109,7 +109,12 @@ final class Asks {
         }
         var remembered = new FurthestSeen(parts.store().sightings(), ledger).in(seen);
         var planned = runbook.plan(
-                new Ask(wanted.runbook(), queue.name(), wanted.slots(), wanted.reason(), asker),
+                new Ask(
+                        wanted.runbook(),
+                        queue.name(),
+                        new TypedNames(queue.cluster().names(), seen).in(wanted.slots()),
+                        wanted.reason(),
+                        asker),
                 new Hashes(queue.cluster(), parts.clock()).before(runbook, remembered));
         return planned instanceof Plan plan && !wanted.preview()
                 ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)

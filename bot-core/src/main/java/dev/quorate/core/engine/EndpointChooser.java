@@ -12,6 +12,7 @@ import dev.quorate.core.run.RunEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Chooses the endpoint for the commands listed on a card, which a person may type by hand.
@@ -19,11 +20,25 @@ public final class EndpointChooser {
     /// etcd's default client port.
     private static final int CLIENTS = 2379;
 
-    private final Map<ClusterName, Inventory> inventories;
+    private final Map<ClusterName, Function<Plan, Url>> choices;
 
     public EndpointChooser(List<Inventory> inventories) {
-        this.inventories =
-                inventories.stream().collect(Collectors.toUnmodifiableMap(Inventory::name, inventory -> inventory));
+        this(inventories.stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        Inventory::name, inventory -> plan -> elsewhere(plan, inventory.endpoints()))));
+    }
+
+    private EndpointChooser(Map<ClusterName, Function<Plan, Url>> choices) {
+        this.choices = choices;
+    }
+
+    /// A plan has the members' names for its hosts, and a person needs the configured one.
+    static EndpointChooser among(List<Engine.Watched> clusters) {
+        return new EndpointChooser(clusters.stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        cluster -> cluster.inventory().name(),
+                        cluster -> plan -> cluster.names()
+                                .dialed(elsewhere(plan, cluster.inventory().endpoints())))));
     }
 
     /// Returns the notices for an event. `now` and `sealed` are the progress and the record including that event.
@@ -34,8 +49,8 @@ public final class EndpointChooser {
     /// The endpoint that a person would point etcdctl at: the first that is not on a host being worked on.
     public Url via(Progress progress) {
         var plan = progress.request().plan();
-        return Optional.ofNullable(inventories.get(plan.ask().cluster()))
-                .map(inventory -> elsewhere(plan, inventory.endpoints()))
+        return Optional.ofNullable(choices.get(plan.ask().cluster()))
+                .map(choice -> choice.apply(plan))
                 .orElseGet(() -> elsewhere(plan, asPlanned(plan)));
     }
 

@@ -21,6 +21,7 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
+import dev.quorate.core.port.Resolver;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.port.Witness;
 import dev.quorate.core.run.Place;
@@ -84,8 +85,23 @@ public final class Engine implements MessageHandler, AutoCloseable {
         }
     }
 
-    /// One cluster and the ports that reach it.
-    public record Watched(Inventory inventory, EtcdPort etcd, HostPort hosts) {}
+    /// One cluster and the ports that reach it, under the names that its members have for their hosts.
+    public record Watched(HostNames names, EtcdPort etcd, HostPort hosts) {
+        /// For a cluster whose inventory has the members' names already.
+        public Watched(Inventory inventory, EtcdPort etcd, HostPort hosts) {
+            this(new HostNames(inventory, hosts, Optional.empty()), etcd, hosts);
+        }
+
+        /// For a configured cluster, whose ports dial the configured names.
+        public static Watched of(Inventory configured, EtcdPort etcd, HostPort hosts, Resolver resolver) {
+            var names = new HostNames(configured, hosts, Optional.of(resolver));
+            return new Watched(names, new NamedEtcd(etcd, names), hosts);
+        }
+
+        public Inventory inventory() {
+            return names.inventory();
+        }
+    }
 
     private final Grammar grammar;
     private final Completion completion;
@@ -109,8 +125,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         clock = parts.clock();
         grammar = new Grammar(parts.runbooks());
         notifier = new Notifier(parts.store().outbox(), clock);
-        endpointChooser = new EndpointChooser(
-                parts.clusters().stream().map(Watched::inventory).toList());
+        endpointChooser = EndpointChooser.among(parts.clusters());
         ledger = new Ledger(
                 parts.store().journal(),
                 notifier,

@@ -80,7 +80,11 @@ final class Observer {
     }
 
     ClusterState look(List<HostFocus> focus) throws InterruptedException {
-        var seen = settled(focus, cluster.inventory().hosts(), List.of());
+        var asked = cluster.inventory();
+        var seen = settled(focus, asked.hosts(), List.of());
+        if (cluster.names().learn(asked, seen)) {
+            seen = settled(focus, cluster.inventory().hosts(), List.of());
+        }
         return focus.isEmpty() && mayBeOurOwnDelay(seen)
                 ? settled(focus, cluster.inventory().hosts(), List.of())
                 : seen;

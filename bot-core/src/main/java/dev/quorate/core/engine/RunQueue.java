@@ -45,7 +45,7 @@ final class RunQueue {
             Clock clock,
             BooleanSupplier goingDown) {
         seen = new LastSeen(cluster.etcd());
-        this.cluster = new Engine.Watched(cluster.inventory(), seen, cluster.hosts());
+        this.cluster = new Engine.Watched(cluster.names(), seen, cluster.hosts());
         this.ledger = ledger;
         this.approverCheck = approverCheck;
         this.store = store;
@@ -141,7 +141,15 @@ final class RunQueue {
     /// Runs the plan in a thread of its own.
     synchronized void execute(Permit permit, RunId run) {
         var runner = new Runner(permit, run, cluster, ledger, approverCheck, store.spool(), clock, goingDown);
-        runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(runner::execute));
+        var planned = permit.plan().fingerprint();
+        runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
+            cluster.names().hold(planned);
+            try {
+                runner.execute();
+            } finally {
+                cluster.names().release();
+            }
+        }));
     }
 
     /// Returns the run that is recorded as running but that no thread executes, because a write to its record failed.

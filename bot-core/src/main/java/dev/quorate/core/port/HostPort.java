@@ -15,6 +15,9 @@ public interface HostPort {
     /// deadline.
     HostView look(Address host, Optional<HostFocus> focus, Duration deadline);
 
+    /// From now on, reaches the host `name` by dialing `configured`, with the login and the pinned key of that one.
+    default void reachAs(Address name, Address configured) {}
+
     /// Executes the action once. A lost connection or a timeout is Unknown; an exit code is Done or Refused.
     Outcome act(Action.OnHost action, Duration deadline);
 

@@ -1,8 +1,15 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.Resolver;
 
-/// A cluster and the connections to it.
-public record ConnectedCluster(Inventory inventory, EtcdPort etcd, HostPort hosts) {}
+/// A cluster and the connections to it, under its configured names.
+public record ConnectedCluster(Inventory inventory, EtcdPort etcd, HostPort hosts) {
+    /// The cluster as the engine looks at it.
+    public Engine.Watched watched(Resolver resolver) {
+        return Engine.Watched.of(inventory, etcd, hosts, resolver);
+    }
+}

@@ -72,7 +72,7 @@ public record Refusals(String what) {
     public Refusal hostUnknown(Address address) {
         return no(
                 "Its host " + address + " is not in my configuration, and I connect only to configured hosts.",
-                "Add it to the cluster's `endpoints` or `hosts` and restart me.");
+                "Add it to the cluster's `endpoints` or `hosts`, then run `systemctl reload quorate`.");
     }
 
     public Refusal hostUnreached(HostView.Unreached host) {

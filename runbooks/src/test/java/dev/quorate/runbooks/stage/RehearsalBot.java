@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -46,6 +47,9 @@ public final class RehearsalBot implements AutoCloseable {
     public final MemoryJournal journal;
     /// Takes effect at the next start.
     public Optional<Distribution> manager = Optional.empty();
+
+    /// Makes the entries of the configuration from the cluster. Takes effect at the next start.
+    public Function<Engine.Watched, List<Engine.Watched>> entries = List::of;
 
     public ScriptedChat chat = new ScriptedChat("console");
     private final SimulatedCluster.Size size;
@@ -77,7 +81,7 @@ public final class RehearsalBot implements AutoCloseable {
         var destructive = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var disaster = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
         var made = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(inventory(), interceptor, interceptor)),
+                entries.apply(new Engine.Watched(inventory(), interceptor, interceptor)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, on, Risk.DESTRUCTIVE, destructive, Risk.DISASTER, disaster)),
                 new Roster(Map.of(
