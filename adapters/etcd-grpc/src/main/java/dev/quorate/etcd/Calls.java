@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 
 /// Makes a call that changes the cluster, without retries, and returns its outcome.
 final class Calls {
-    private static final int WRITES_AT_ONCE = 32;
+    static final int WRITES_AT_ONCE = 32;
     private static final long LEASE_SECONDS = 60;
 
     private final Dialer dialer;

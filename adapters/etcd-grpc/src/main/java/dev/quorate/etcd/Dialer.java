@@ -3,6 +3,8 @@ package dev.quorate.etcd;
 import dev.quorate.core.cluster.Url;
 import io.etcd.jetcd.Client;
 import io.grpc.ClientInterceptor;
+import io.grpc.ConnectivityState;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
@@ -10,6 +12,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -35,6 +38,18 @@ final class Dialer implements AutoCloseable {
     /// Returns a bare channel, for the calls that jetcd's client gets wrong. It connects on the first call.
     ManagedChannel channel(Url endpoint, Duration connectWithin) {
         return builder(endpoint, connectWithin).build();
+    }
+
+    /// Connects, and waits until the member itself has spoken. The kernel accepts connections for a frozen one too.
+    static boolean connects(ManagedChannel channel, Deadline deadline) {
+        var state = channel.getState(true);
+        while (state == ConnectivityState.IDLE || state == ConnectivityState.CONNECTING) {
+            var changed = new CompletableFuture<Boolean>();
+            channel.notifyWhenStateChanged(state, () -> changed.complete(true));
+            Waits.answer(changed, deadline);
+            state = channel.getState(true);
+        }
+        return state == ConnectivityState.READY;
     }
 
     NettyChannelBuilder builder(Url endpoint, Duration connectWithin) {

@@ -67,6 +67,16 @@ record Failure(Status.Code code, String text, List<Throwable> causes) {
         };
     }
 
+    boolean isFromLearner() {
+        return isFromEtcd() && says("not supported for learner");
+    }
+
+    /// Checks whether the token is missing, has expired, or is older than the last change of users and roles.
+    boolean wantsNewToken() {
+        return code == Status.Code.UNAUTHENTICATED
+                || (code == Status.Code.INVALID_ARGUMENT && (says("user name is empty") || says("auth store is old")));
+    }
+
     boolean isDenial() {
         return switch (code) {
             case PERMISSION_DENIED, UNAUTHENTICATED -> true;

@@ -29,10 +29,11 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     GrpcEtcd(EtcdAccess access, Clock clock) {
         calling = new CallThreads("etcd-", clock);
-        dialer = new Dialer(new Trust(access.tls()), calling.threads(), access.loops());
+        var trust = new Trust(access.tls());
+        dialer = new Dialer(trust, calling.threads(), access.loops());
         snapshotDirectory = new SnapshotDirectory(access.snapshotDirectory());
-        var logins = new Logins(access.login());
-        look = new Look(dialer, logins);
+        var logins = new Logins(access.login(), dialer, calling.threads());
+        look = new Look(dialer, logins, new PublicStatus(trust, calling.threads()));
         hashCall = new HashCall(dialer, logins);
         history = new History(dialer, logins);
         storedList = new StoredList(dialer, logins);
@@ -44,6 +45,8 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         return calling.look(endpoint, deadline, began -> {
             try {
                 return began.answered(look.at(endpoint, deadline));
+            } catch (Look.Unseen unseen) {
+                return began.silent(unseen.why());
             } catch (StatusRuntimeException | Trust.Unusable e) {
                 return began.silent(SilenceCause.of(e, endpoint, deadline));
             }

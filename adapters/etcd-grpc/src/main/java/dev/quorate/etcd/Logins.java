@@ -1,81 +1,223 @@
 package dev.quorate.etcd;
 
+import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.Url;
 import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthRoleListRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 
-/// Caches the tokens of our login, because a password check costs etcd about a tenth of a second. Keeps one per
-/// endpoint; a member forgets its tokens when it restarts.
+/// Gets and keeps the tokens of our login, one per endpoint. A login needs a quorum, writes to the Raft log and costs
+/// etcd a tenth of a second, so a token is used for as long as its member takes it.
 final class Logins {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    /// With this header a member without a leader says so at once.
+    private static final Metadata.Key<String> HAS_LEADER =
+            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
+    /// How long a member may take to check a token. A simple token names an index of the log, and a member that has not
+    /// reached it waits for it. After a restore the log begins anew, and that wait has no end.
+    private static final Duration CHECK = Duration.ofMillis(500);
+    /// A login may outlast the look that began it. Then the next look has its token.
+    private static final Duration LOGIN = Duration.ofSeconds(5);
 
     private final Optional<EtcdAccess.Login> login;
-    private final Map<Url, String> tokens = new ConcurrentHashMap<>();
+    private final Dialer dialer;
+    private final Executor threads;
+    private final Set<Url> asked = ConcurrentHashMap.newKeySet();
+    private final Set<Url> unanswered = ConcurrentHashMap.newKeySet();
+    private final Map<Url, Token> tokens = new ConcurrentHashMap<>();
+    private final Map<Url, CompletableFuture<Token>> underWay = new ConcurrentHashMap<>();
 
-    Logins(Optional<EtcdAccess.Login> login) {
+    Logins(Optional<EtcdAccess.Login> login, Dialer dialer, Executor threads) {
         this.login = login;
+        this.dialer = dialer;
+        this.threads = threads;
     }
 
-    /// Returns the channel with our token, cached or new, added to each call.
-    Channel on(Channel channel, Url endpoint, Deadline deadline) {
-        var kept = Optional.ofNullable(tokens.get(endpoint));
-        var token = kept.or(() -> fresh(channel, deadline));
-        token.ifPresent(value -> tokens.put(endpoint, value));
-        return ClientInterceptors.intercept(channel, withBearerToken(token));
+    /// What a login gave. Has no value where etcd's authentication is off.
+    record Token(Optional<String> value) {
+        static final Token NONE = new Token(Optional.empty());
+
+        ClientInterceptor onEachCall() {
+            var headers = new Metadata();
+            value.ifPresent(text -> headers.put(TOKEN, text));
+            return MetadataUtils.newAttachHeadersInterceptor(headers);
+        }
+
+        @Override
+        public String toString() {
+            return "a token";
+        }
     }
 
-    /// Drops the endpoint's token. Returns true if there was one, so that a new one may help.
-    boolean forget(Url endpoint) {
-        return tokens.remove(endpoint) != null;
+    /// There is no token for now, because the member has no quorum or is slow. That says nothing about the password.
+    static final class NotNow extends StatusRuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NotNow(Status status) {
+            super(status);
+        }
     }
 
-    /// Logs in and returns the token. Empty if no login is configured or etcd has authentication off.
-    Optional<String> fresh(Channel channel, Deadline deadline) {
-        return login.flatMap(user -> {
-            try {
-                return Optional.of(authenticate(user, channel, deadline));
-            } catch (StatusRuntimeException e) {
-                if (isOff(e)) {
-                    return Optional.empty();
-                }
-                throw e;
-            }
-        });
+    /// Returns the channel with a token on each call: the kept one if the member still takes it, or else a new one.
+    Channel on(ManagedChannel channel, Url endpoint, Deadline deadline) {
+        return on(channel, endpoint, deadline, Duration.ZERO);
     }
 
-    boolean isNeeded() {
+    /// Gives up waiting for a login when only `spare` is left of the deadline.
+    Channel on(ManagedChannel channel, Url endpoint, Deadline deadline, Duration spare) {
+        var token = token(channel, endpoint, deadline, spare);
+        return ClientInterceptors.intercept(channel, token.onEachCall());
+    }
+
+    private Token token(ManagedChannel channel, Url endpoint, Deadline deadline, Duration spare) {
+        if (login.isEmpty()) {
+            return Token.NONE;
+        }
+        asked.add(endpoint);
+        if (!Dialer.connects(channel, deadline)) {
+            // The caller's own call tells why.
+            return tokens.getOrDefault(endpoint, Token.NONE);
+        }
+        return Optional.ofNullable(tokens.get(endpoint))
+                .filter(kept -> isTaken(kept, channel, deadline))
+                .orElseGet(() -> renewed(endpoint, Waits.before(deadline, spare)));
+    }
+
+    /// Logs in for a call that changes the cluster, which must not meet a token in its last second.
+    Token fresh(Url endpoint, Duration within) {
+        return login.isEmpty() ? Token.NONE : logIn(endpoint, within);
+    }
+
+    boolean isConfigured() {
         return login.isPresent();
     }
 
-    static ClientInterceptor withBearerToken(Optional<String> token) {
+    /// Reads from the member's own copy, which a learner does too. Every release checks the token for that.
+    private static boolean isTaken(Token token, Channel channel, Deadline deadline) {
+        try {
+            KVGrpc.newBlockingStub(channel)
+                    .withInterceptors(token.onEachCall())
+                    .withDeadline(deadline.minimum(Waits.deadline(CHECK)))
+                    .range(RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8(Look.PROBE_KEY))
+                            .setSerializable(true)
+                            .setKeysOnly(true)
+                            .build());
+            return true;
+        } catch (StatusRuntimeException e) {
+            var failure = Failure.of(e);
+            return !failure.wantsNewToken() && failure.code() != Status.Code.DEADLINE_EXCEEDED;
+        }
+    }
+
+    private Token renewed(Url endpoint, Deadline deadline) {
+        try {
+            return Waits.answer(shared(endpoint), deadline);
+        } catch (StatusRuntimeException e) {
+            var failure = Failure.of(e);
+            if (failure.isFromLearner()) {
+                return borrowed(endpoint, deadline, e);
+            }
+            throw failure.isDenial() ? e : new NotNow(e.getStatus());
+        }
+    }
+
+    /// A learner takes no login, but it learns of a voter's from the log. The login has to be a new one, because the
+    /// snapshot with which a learner starts holds no tokens.
+    private Token borrowed(Url learner, Deadline deadline, StatusRuntimeException refused) {
+        var others = asked.stream()
+                .filter(other -> !other.equals(learner))
+                .map(this::shared)
+                .toList();
+        try {
+            var token = Waits.answer(Waits.firstGood(others), deadline);
+            tokens.put(learner, token);
+            return token;
+        } catch (StatusRuntimeException _) {
+            // The looks at the voters say what is wrong there.
+            throw new NotNow(refused.getStatus());
+        }
+    }
+
+    /// Joins the login that is under way at this endpoint, or begins one.
+    private synchronized CompletableFuture<Token> shared(Url endpoint) {
+        var begun = underWay.get(endpoint);
+        if (begun == null || begun.isDone()) {
+            begun = CompletableFuture.supplyAsync(() -> logIn(endpoint, LOGIN), threads);
+            underWay.put(endpoint, begun);
+        }
+        return begun;
+    }
+
+    private Token logIn(Url endpoint, Duration within) {
+        var channel = dialer.channel(endpoint, within);
+        try {
+            var deadline = Waits.deadline(within);
+            if (unanswered.remove(endpoint)) {
+                makeWay(channel, deadline);
+            }
+            var token = authenticate(login.orElseThrow(), channel, deadline);
+            tokens.put(endpoint, token);
+            return token;
+        } catch (StatusRuntimeException e) {
+            if (Failure.of(e).code() == Status.Code.DEADLINE_EXCEEDED) {
+                unanswered.add(endpoint);
+            }
+            throw e;
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    /// After a lone start, etcd skips as many writes as its database was ahead of its log, and a login is a write.
+    /// Requests for the list of roles take their place: they enter the log without a token.
+    private static void makeWay(Channel channel, Deadline deadline) {
+        var auth = AuthGrpc.newFutureStub(channel).withDeadline(deadline);
+        var ended = new CompletableFuture<Boolean>();
+        for (var count = 0; count < Calls.WRITES_AT_ONCE; count++) {
+            auth.roleList(AuthRoleListRequest.getDefaultInstance())
+                    .addListener(() -> ended.complete(true), Runnable::run);
+        }
+        Waits.answer(ended, deadline);
+    }
+
+    private static Token authenticate(EtcdAccess.Login user, Channel channel, Deadline deadline) {
         var headers = new Metadata();
-        token.ifPresent(value -> headers.put(TOKEN, value));
-        return MetadataUtils.newAttachHeadersInterceptor(headers);
-    }
-
-    private static String authenticate(EtcdAccess.Login user, Channel channel, Deadline deadline) {
-        return AuthGrpc.newBlockingStub(channel)
-                .withDeadline(deadline)
-                .authenticate(AuthenticateRequest.newBuilder()
-                        .setName(user.user())
-                        .setPassword(user.password().get())
-                        .build())
-                .getToken();
-    }
-
-    private static boolean isOff(StatusRuntimeException e) {
-        var failure = Failure.of(e);
-        return failure.code() == Status.Code.FAILED_PRECONDITION && failure.says("authentication is not enabled");
+        headers.put(HAS_LEADER, "true");
+        try {
+            return new Token(Optional.of(AuthGrpc.newBlockingStub(channel)
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                    .withDeadline(deadline)
+                    .authenticate(AuthenticateRequest.newBuilder()
+                            .setName(user.user())
+                            .setPassword(user.password().get())
+                            .build())
+                    .getToken()));
+        } catch (StatusRuntimeException e) {
+            var failure = Failure.of(e);
+            if (failure.code() == Status.Code.FAILED_PRECONDITION && failure.says("authentication is not enabled")) {
+                return Token.NONE;
+            }
+            throw e;
+        }
     }
 }

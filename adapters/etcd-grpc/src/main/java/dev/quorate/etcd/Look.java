@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.EndpointView.NotCurrent;
 import dev.quorate.core.cluster.EndpointView.Reading;
+import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.EndpointView.Status;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
@@ -20,9 +21,6 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
 /// One look at one member, over a connection of its own: Status, a linearizable read, then the list and the
 /// alarms. Raw stubs: jetcd's client opens another channel for Status, cannot ask for a linearizable list
@@ -34,37 +32,96 @@ final class Look {
     /// Time reserved for fetching the member's own list if the linearizable read times out.
     private static final Duration FOR_ITS_OWN_LIST = Duration.ofMillis(300);
 
+    /// Time reserved for what a member tells without a login.
+    private static final Duration WITHOUT_LOGIN = Duration.ofMillis(700);
+    /// A member that has a quorum reads from it in less.
+    private static final Duration QUORUM_READ = Duration.ofMillis(200);
+
     private final Dialer dialer;
     private final Logins logins;
+    private final PublicStatus publicStatus;
 
-    Look(Dialer dialer, Logins logins) {
+    Look(Dialer dialer, Logins logins, PublicStatus publicStatus) {
         this.dialer = dialer;
         this.logins = logins;
+        this.publicStatus = publicStatus;
     }
 
     /// The result of a look. If Status fails, the look throws instead.
     record Seen(Status status, Reading reading) {}
 
-    Seen at(Url endpoint, Duration within) {
-        var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
+    /// The member runs, and does not show its status.
+    static final class Unseen extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final Silence kind;
+        private final String clause;
+
+        Unseen(Silence kind, String clause) {
+            super(clause);
+            this.kind = kind;
+            this.clause = clause;
+        }
+
+        SilenceCause why() {
+            return new SilenceCause(kind, clause);
+        }
+    }
+
+    Seen at(Url endpoint, Duration within) throws Unseen {
+        var deadline = Waits.deadline(within);
         try {
             return once(endpoint, deadline, within);
         } catch (StatusRuntimeException e) {
-            if (Failure.of(e).isDenial() && logins.forget(endpoint)) {
+            // A token can expire between two calls.
+            if (logins.isConfigured() && Failure.of(e).wantsNewToken()) {
                 return once(endpoint, deadline, within);
             }
             throw e;
         }
     }
 
-    private Seen once(Url endpoint, Deadline deadline, Duration within) {
+    private Seen once(Url endpoint, Deadline deadline, Duration within) throws Unseen {
         var channel = dialer.channel(endpoint, within);
         try {
-            var line = logins.on(channel, endpoint, deadline);
+            var line = logins.on(channel, endpoint, deadline, WITHOUT_LOGIN);
             var status = status(line, deadline);
             return new Seen(status, reading(line, deadline, status, within));
+        } catch (Logins.NotNow noToken) {
+            return withoutLogin(channel, endpoint, deadline, within, noToken);
         } finally {
             channel.shutdownNow();
+        }
+    }
+
+    /// A member that cannot log us in is not down. Older releases tell their status to anybody, and so does every
+    /// release if authentication is off or our certificate names a user.
+    private Seen withoutLogin(Channel channel, Url endpoint, Deadline deadline, Duration within, Logins.NotNow noToken)
+            throws Unseen {
+        if (Failure.of(noToken).code() == io.grpc.Status.Code.DEADLINE_EXCEEDED && hasQuorum(channel, deadline)) {
+            throw new Unseen(Silence.DENIED, "it has a quorum, but has not answered my login yet");
+        }
+        var why = whyNotCurrent(noToken, within);
+        try {
+            return new Seen(status(channel, deadline), new NotCurrent(why, itsOwnList(channel, deadline)));
+        } catch (StatusRuntimeException e) {
+            if (!Failure.of(e).isDenial()) {
+                throw e;
+            }
+        }
+        var status = publicStatus
+                .of(channel, endpoint, deadline)
+                .orElseThrow(() -> new Unseen(Silence.OTHER, "etcd runs, but cannot log me in: " + why));
+        return new Seen(status, new NotCurrent(why));
+    }
+
+    /// etcd asks the quorum first and checks permissions afterwards, so a denied read proves a quorum too.
+    private static boolean hasQuorum(Channel channel, Deadline deadline) {
+        try {
+            revision(channel, deadline.minimum(Waits.deadline(QUORUM_READ)));
+            return true;
+        } catch (StatusRuntimeException e) {
+            return Failure.of(e).isDenial();
         }
     }
 
@@ -82,7 +139,7 @@ final class Look {
             return new NotCurrent("it is a learner");
         }
         try {
-            return afterABarrier(line, deadline.offset(-FOR_ITS_OWN_LIST.toNanos(), TimeUnit.NANOSECONDS));
+            return afterABarrier(line, Waits.before(deadline, FOR_ITS_OWN_LIST));
         } catch (StatusRuntimeException e) {
             return new NotCurrent(whyNotCurrent(e, within), itsOwnList(line, deadline));
         }
@@ -93,16 +150,9 @@ final class Look {
     private static Reading afterABarrier(Channel line, Deadline deadline) {
         var alarming =
                 MaintenanceGrpc.newFutureStub(line).withDeadline(deadline).alarm(Dialect.allAlarms());
-        var revision = KVGrpc.newBlockingStub(line)
-                .withDeadline(deadline)
-                .range(RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(PROBE_KEY))
-                        .setKeysOnly(true)
-                        .build())
-                .getHeader()
-                .getRevision();
+        var revision = revision(line, deadline);
         var members = ClusterGrpc.newBlockingStub(line).withDeadline(deadline).memberList(Dialect.currentMembers());
-        var alarms = answer(alarming);
+        var alarms = Waits.answer(alarming, deadline);
         return Dialect.members(members)
                 .<Reading>map(list -> new Current(revision, list, Dialect.alarms(alarms)))
                 .orElseGet(() -> new NotCurrent("it lists a member whose peer URL I cannot read"));
@@ -120,18 +170,15 @@ final class Look {
         }
     }
 
-    /// Waits for the result, and throws as a blocking stub would.
-    private static <T> T answer(Future<T> asked) {
-        try {
-            return asked.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof StatusRuntimeException told
-                    ? told
-                    : io.grpc.Status.UNKNOWN.withCause(e.getCause()).asRuntimeException();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw io.grpc.Status.CANCELLED.withCause(e).asRuntimeException();
-        }
+    private static long revision(Channel line, Deadline deadline) {
+        return KVGrpc.newBlockingStub(line)
+                .withDeadline(deadline)
+                .range(RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(PROBE_KEY))
+                        .setKeysOnly(true)
+                        .build())
+                .getHeader()
+                .getRevision();
     }
 
     /// Explains a failed read. Rethrows a denial or a broken connection, because neither is a reading.
@@ -161,7 +208,7 @@ final class Look {
     }
 
     private static String unable(Failure failure) {
-        if (failure.says("not supported for learner")) {
+        if (failure.isFromLearner()) {
             return "it is a learner";
         }
         return failure.says("no leader") ? "it has no leader" : "it cannot read from a quorum now";

@@ -78,7 +78,7 @@ final class Replies {
         if (failure.isNotCapable()) {
             return Optional.of(new NotNow(via + " has just started and does not know yet what its cluster can do."));
         }
-        return failure.says("not supported for learner")
+        return failure.isFromLearner()
                 ? Optional.of(new Refused(via + " is a learner and takes no such call; use a voter's endpoint."))
                 : Optional.empty();
     }

@@ -10,7 +10,6 @@ import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -33,8 +32,7 @@ final class Session implements AutoCloseable {
     /// Opens a session and logs in if needed. If this throws, nothing but the login was sent.
     static Session open(Dialer dialer, Logins logins, Url endpoint, Duration within) {
         var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
-        var token = logins.isNeeded() ? token(dialer, logins, endpoint, deadline, within) : Optional.<String>empty();
-        var login = Logins.withBearerToken(token);
+        var login = logins.fresh(endpoint, within).onEachCall();
         return new Session(dialer.client(endpoint, within, List.of(login, until(deadline))), deadline, login);
     }
 
@@ -54,16 +52,6 @@ final class Session implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-    }
-
-    private static Optional<String> token(
-            Dialer dialer, Logins logins, Url endpoint, Deadline deadline, Duration within) {
-        var channel = dialer.channel(endpoint, within);
-        try {
-            return logins.fresh(channel, deadline);
-        } finally {
-            channel.shutdownNow();
-        }
     }
 
     private static ClientInterceptor until(Deadline deadline) {

@@ -65,6 +65,9 @@ record SilenceCause(Silence kind, String clause) {
         if (failure.says("invalid user ID or password")) {
             return "permission denied: etcd knows no such user and password";
         }
+        if (failure.wantsNewToken()) {
+            return "permission denied: it does not take the token of my login";
+        }
         return "permission denied: the configured user needs the role root";
     }
 
@@ -140,6 +143,9 @@ record SilenceCause(Silence kind, String clause) {
     private static String odd(Failure failure) {
         if (failure.isNotCapable()) {
             return "it has just started and does not know its cluster yet";
+        }
+        if (failure.says("no leader")) {
+            return "it has no leader";
         }
         if (failure.says("server stopped")) {
             return "it is stopping";

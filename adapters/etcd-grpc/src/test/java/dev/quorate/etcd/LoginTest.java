@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import static dev.quorate.etcd.Users.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
@@ -7,11 +8,6 @@ import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
-import io.etcd.jetcd.api.AuthEnableRequest;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.AuthRoleAddRequest;
-import io.etcd.jetcd.api.AuthUserAddRequest;
-import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +21,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class LoginTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
-    private static final EtcdAccess.Login ROOT = new EtcdAccess.Login("root", () -> "four words of secret");
 
     private final WallClock clock = new WallClock();
     private final List<GrpcEtcd> opened = new ArrayList<>();
@@ -66,7 +61,7 @@ final class LoginTest {
     @Test
     void a_user_without_the_role_root_is_told_so() {
         requireLogin();
-        var guest = as(Optional.of(new EtcdAccess.Login("guest", () -> "welcome")));
+        var guest = as(Optional.of(Users.GUEST));
         assertThat(silent(guest).why()).isEqualTo("permission denied: the configured user needs the role root");
     }
 
@@ -100,24 +95,7 @@ final class LoginTest {
     }
 
     private void requireLogin() {
-        RawGrpc.to(endpoint, channel -> {
-            var auth = AuthGrpc.newBlockingStub(channel);
-            user(auth, "root", "four words of secret", "root");
-            user(auth, "guest", "welcome", "nothing");
-            auth.authEnable(AuthEnableRequest.getDefaultInstance());
-        });
-    }
-
-    private static void user(AuthGrpc.AuthBlockingStub auth, String name, String password, String role) {
-        auth.userAdd(AuthUserAddRequest.newBuilder()
-                .setName(name)
-                .setPassword(password)
-                .build());
-        auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(role).build());
-        auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
-                .setUser(name)
-                .setRole(role)
-                .build());
+        Users.require(endpoint);
     }
 
     private GrpcEtcd as(Optional<EtcdAccess.Login> login) {

@@ -113,6 +113,10 @@ final class RealCluster implements AutoCloseable {
         start(name(index), endpoints().get(index), peerUrl(index), "new");
     }
 
+    Path data(int index) {
+        return directory.resolve(name(index));
+    }
+
     /// Starts the member that was added to the running cluster at this peer URL. Returns its client URL.
     Url join(Url peerUrl) {
         var client = new Url(scheme, "127.0.0.1", freePort());

@@ -1,0 +1,221 @@
+package dev.quorate.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.EndpointView.Answered;
+import dev.quorate.core.cluster.EndpointView.Current;
+import dev.quorate.core.cluster.EndpointView.NotCurrent;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Logins in the states that a repair goes through: with a learner, without a quorum, on a log that began anew.
+@Tag("slow")
+final class LoginInRepairTest {
+    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
+
+    private final WallClock clock = new WallClock();
+    private final List<GrpcEtcd> opened = new ArrayList<>();
+    private final AtomicInteger logins = new AtomicInteger();
+    private RealCluster cluster;
+    private Url first;
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void end() {
+        opened.forEach(GrpcEtcd::close);
+        cluster.close();
+    }
+
+    @Test
+    void a_learner_is_seen_although_it_takes_no_login() throws InterruptedException {
+        start(1);
+        Users.require(first);
+        joinsAndIsPromoted();
+    }
+
+    @Test
+    void a_learner_is_seen_with_signed_tokens() throws InterruptedException, IOException {
+        var key = Files.writeString(folder.resolve("key"), "a key that all members share");
+        start(1, "--auth-token=jwt,sign-method=HS256,ttl=5m,priv-key=" + key);
+        Users.require(first);
+        joinsAndIsPromoted();
+    }
+
+    @Test
+    void a_learner_is_seen_when_a_login_is_configured_and_authentication_is_off() throws InterruptedException {
+        start(1);
+        joinsAndIsPromoted();
+    }
+
+    @Test
+    void an_expired_token_is_replaced_within_the_look() throws InterruptedException, IOException {
+        var key = Files.writeString(folder.resolve("key"), "a key that all members share");
+        start(1, "--auth-token=jwt,sign-method=HS256,ttl=2s,priv-key=" + key);
+        Users.require(first);
+        var etcd = bot();
+        until(etcd, first, view -> {
+            assertThat(view).matches(LoginInRepairTest::isCurrent);
+            return logins.get() > 1;
+        });
+    }
+
+    @Test
+    void a_member_without_quorum_answers_a_bot_that_has_no_token() throws InterruptedException {
+        start(2);
+        Users.require(first);
+        var before = until(bot(), first, LoginInRepairTest::isCurrent).status();
+        cluster.killMember(1);
+
+        var seen = until(bot(), first, Answered.class::isInstance);
+
+        assertThat(seen.reading()).isInstanceOf(NotCurrent.class);
+        assertThat(seen.status().memberId()).isEqualTo(before.memberId());
+        assertThat(seen.status().clusterId()).isEqualTo(before.clusterId());
+    }
+
+    @Test
+    void what_a_member_tells_without_a_login_is_its_status() throws InterruptedException {
+        start(1);
+        Users.require(first);
+        var real = until(bot(), first, LoginInRepairTest::isCurrent).status();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            RawGrpc.to(first, channel -> {
+                var told = new PublicStatus(new Trust(Optional.empty()), threads)
+                        .of(channel, first, Waits.deadline(PATIENCE))
+                        .orElseThrow();
+                assertThat(told)
+                        .usingRecursiveComparison()
+                        .ignoringFields("leader", "raftIndex", "appliedIndex", "dbBytes", "dbInUseBytes")
+                        .isEqualTo(real);
+                assertThat(told.leader()).isEqualTo(MemberId.NOBODY);
+                assertThat(told.raftIndex()).isBetween(real.raftIndex(), real.raftIndex() + 2);
+                assertThat(told.dbBytes()).isGreaterThanOrEqualTo(real.dbBytes());
+            });
+        }
+    }
+
+    @Test
+    void a_token_from_a_longer_log_is_replaced() throws InterruptedException, IOException {
+        start(1);
+        Users.require(first);
+        var etcd = bot();
+        lengthenTheLog(etcd);
+        cluster.killMember(0);
+        Files.move(cluster.data(0), folder.resolve("aside"));
+        cluster.startMember(0);
+        until(bot(Optional.empty()), first, LoginInRepairTest::isCurrent);
+        Users.require(first);
+
+        until(etcd, first, LoginInRepairTest::isCurrent);
+    }
+
+    @Test
+    void a_login_gets_through_when_the_database_is_ahead_of_the_log() throws InterruptedException, IOException {
+        start(1);
+        Users.require(first);
+        var log = cluster.data(0).resolve("member/wal/0000000000000000-0000000000000000.wal");
+        var shorter = Files.copy(log, folder.resolve("shorter"));
+        // Each snapshot takes a login, and begins by writing the database out.
+        for (var name : List.of("1.db", "2.db", "3.db")) {
+            assertThat(bot().call(new EtcdCall.Save(name), first, PATIENCE)).isInstanceOf(Outcome.Done.class);
+        }
+        cluster.killMember(0);
+        Files.move(shorter, log, StandardCopyOption.REPLACE_EXISTING);
+        cluster.startMember(0);
+        logins.set(0);
+
+        until(bot(), first, LoginInRepairTest::isCurrent);
+
+        assertThat(logins).hasValueLessThan(3);
+    }
+
+    private void joinsAndIsPromoted() throws InterruptedException {
+        var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
+        assertThat(bot().call(new EtcdCall.Add(peerUrl, true), first, PATIENCE)).isInstanceOf(Outcome.Done.class);
+        var learner = cluster.join(peerUrl);
+        var etcd = bot();
+        until(etcd, first, LoginInRepairTest::isCurrent);
+        var seen = until(
+                etcd,
+                learner,
+                view -> view instanceof Answered one && one.status().learner());
+
+        var made = logins.get();
+        for (var looks = 0; looks < 5; looks++) {
+            assertThat(etcd.look(learner, LOOK)).isInstanceOf(Answered.class);
+            assertThat(etcd.look(first, LOOK)).matches(LoginInRepairTest::isCurrent);
+        }
+        assertThat(logins).as("logins after more looks").hasValue(made);
+
+        assertThat(etcd.call(new EtcdCall.Promote(seen.status().memberId()), first, PATIENCE))
+                .isInstanceOf(Outcome.Done.class);
+        until(etcd, learner, LoginInRepairTest::isCurrent);
+    }
+
+    /// Leaves the bot with a token from the end of the log.
+    private void lengthenTheLog(GrpcEtcd etcd) throws InterruptedException {
+        for (var round = 0; round < 10; round++) {
+            assertThat(etcd.call(new EtcdCall.TryWrite(), first, PATIENCE)).isInstanceOf(Outcome.Done.class);
+        }
+        until(etcd, first, LoginInRepairTest::isCurrent);
+    }
+
+    private void start(int size, String... flags) throws InterruptedException {
+        var all = new ArrayList<>(List.of("--bcrypt-cost=4", "--heartbeat-interval=50", "--election-timeout=500"));
+        all.addAll(List.of(flags));
+        cluster = RealCluster.start("http", size, all);
+        first = cluster.endpoints().getFirst();
+        until(bot(Optional.empty()), first, LoginInRepairTest::isCurrent);
+    }
+
+    /// A bot that has just started. It fetches the password for each login, which counts them.
+    private GrpcEtcd bot() {
+        return bot(Optional.of(new EtcdAccess.Login("root", () -> {
+            logins.incrementAndGet();
+            return Users.ROOT.password().get();
+        })));
+    }
+
+    private GrpcEtcd bot(Optional<EtcdAccess.Login> login) {
+        var etcd = new GrpcEtcd(new EtcdAccess(Optional.empty(), login, folder.resolve("snapshots")), clock);
+        opened.add(etcd);
+        return etcd;
+    }
+
+    private static boolean isCurrent(EndpointView view) {
+        return view instanceof Answered answered && answered.reading() instanceof Current;
+    }
+
+    private Answered until(GrpcEtcd etcd, Url endpoint, Predicate<EndpointView> wanted) throws InterruptedException {
+        var deadline = Waits.deadline(PATIENCE);
+        while (true) {
+            var view = etcd.look(endpoint, LOOK);
+            if (wanted.test(view)) {
+                return (Answered) view;
+            }
+            assertThat(deadline.isExpired()).as("still %s", view).isFalse();
+            clock.pause(Duration.ofMillis(50));
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package dev.quorate.etcd;
+
+import dev.quorate.core.cluster.Url;
+import io.etcd.jetcd.api.AuthEnableRequest;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthRoleAddRequest;
+import io.etcd.jetcd.api.AuthUserAddRequest;
+import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
+import io.grpc.Channel;
+import java.time.Duration;
+
+/// Switches etcd's authentication on, with one user who has the role root and one who may do nothing.
+final class Users {
+    static final EtcdAccess.Login ROOT = new EtcdAccess.Login("root", () -> "four words of secret");
+    static final EtcdAccess.Login GUEST = new EtcdAccess.Login("guest", () -> "welcome");
+
+    private Users() {}
+
+    static void require(Url endpoint) {
+        RawGrpc.to(endpoint, Users::require);
+    }
+
+    static void require(Channel channel) {
+        var auth = AuthGrpc.newBlockingStub(channel).withDeadline(Waits.deadline(Duration.ofSeconds(30)));
+        add(auth, ROOT, "root");
+        add(auth, GUEST, "nothing");
+        auth.authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    private static void add(AuthGrpc.AuthBlockingStub auth, EtcdAccess.Login login, String role) {
+        auth.userAdd(AuthUserAddRequest.newBuilder()
+                .setName(login.user())
+                .setPassword(login.password().get())
+                .build());
+        auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(role).build());
+        auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                .setUser(login.user())
+                .setRole(role)
+                .build());
+    }
+}
