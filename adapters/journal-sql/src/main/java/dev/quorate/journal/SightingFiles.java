@@ -13,12 +13,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A file of one line for each cluster: its id, revision, index and when that was seen.
+/// A file of one line for each cluster: its id, revision, index and when that was seen. A second one keeps
+/// the highest revision once a lower one has replaced it.
 public record SightingFiles(Path folder) implements Sightings {
     private static final Logger LOG = LoggerFactory.getLogger(SightingFiles.class);
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{1,16}) (\\d{1,18}) (\\d{1,18}) (\\d{1,15})\n");
@@ -30,17 +33,36 @@ public record SightingFiles(Path folder) implements Sightings {
 
     @Override
     public Optional<Sighting> last(ClusterName cluster) {
+        return read(file(cluster));
+    }
+
+    @Override
+    public Optional<Sighting> highest(ClusterName cluster) {
+        return Stream.of(file(cluster), peak(cluster))
+                .flatMap(file -> read(file).stream())
+                .max(Comparator.comparingLong(Sighting::revision));
+    }
+
+    @Override
+    public void keep(ClusterName cluster, Sighting seen) {
+        highest(cluster)
+                .filter(most -> most.revision() > seen.revision()
+                        && !read(peak(cluster)).equals(Optional.of(most)))
+                .ifPresent(most -> write(cluster, peak(cluster), most));
+        write(cluster, file(cluster), seen);
+    }
+
+    private static Optional<Sighting> read(Path file) {
         try {
-            return Files.exists(file(cluster)) ? read(Files.readString(file(cluster))) : Optional.empty();
+            return Files.exists(file) ? read(Files.readString(file)) : Optional.empty();
         } catch (IOException e) {
-            LOG.warn("{} cannot be read", file(cluster), e);
+            LOG.warn("{} cannot be read", file, e);
             return Optional.empty();
         }
     }
 
     /// Replaces the file atomically, even across a power cut.
-    @Override
-    public void keep(ClusterName cluster, Sighting seen) {
+    private void write(ClusterName cluster, Path file, Sighting seen) {
         var next = folder.resolve(cluster + ".next");
         try {
             StateFiles.makeDirectory(folder);
@@ -52,7 +74,7 @@ public record SightingFiles(Path folder) implements Sightings {
                 }
                 channel.force(true);
             }
-            Files.move(next, file(cluster), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             LOG.warn("how far the data of {} goes is not kept in {}", cluster, folder, e);
         }
@@ -60,6 +82,10 @@ public record SightingFiles(Path folder) implements Sightings {
 
     private Path file(ClusterName cluster) {
         return folder.resolve(cluster + ".txt");
+    }
+
+    private Path peak(ClusterName cluster) {
+        return folder.resolve(cluster + ".highest");
     }
 
     private static String line(Sighting seen) {

@@ -44,4 +44,16 @@ class SightingFilesTest {
         SightingFiles.below(folder).keep(LAB, SEEN);
         assertThat(SightingFiles.below(folder).last(LAB)).isEmpty();
     }
+
+    @Test
+    void the_highest_revision_outlives_lower_ones_and_a_restart(@TempDir Path own) {
+        var name = new ClusterName("prod-eu");
+        SightingFiles.below(own).keep(name, SEEN);
+        for (var revision = 1; revision <= 2; revision++) {
+            SightingFiles.below(own).keep(name, new Sighting(new ClusterId(7), revision, 9, SEEN.at()));
+        }
+
+        assertThat(SightingFiles.below(own).highest(name)).contains(SEEN);
+        assertThat(SightingFiles.below(own).last(name)).map(Sighting::revision).contains(2L);
+    }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// One look at one cluster: each endpoint, each host, and the verified snapshots, newest first. All views were taken
 /// in parallel and carry their own evidence. `at` is when the look began. `hashes` holds the members' data hashes, if
-/// they were requested. `before` is how far the data went in an earlier look.
+/// they were requested. `before` is how far the data went in an earlier look, `lineage` what else is known of its past.
 public record ClusterState(
         ClusterName name,
         Instant at,
@@ -15,7 +15,19 @@ public record ClusterState(
         List<HostView> hosts,
         List<Snapshot> snapshots,
         Map<MemberId, DataHash> hashes,
-        Optional<Sighting> before) {
+        Optional<Sighting> before,
+        Lineage lineage) {
+    public ClusterState(
+            ClusterName name,
+            Instant at,
+            List<EndpointView> endpoints,
+            List<HostView> hosts,
+            List<Snapshot> snapshots,
+            Map<MemberId, DataHash> hashes,
+            Optional<Sighting> before) {
+        this(name, at, endpoints, hosts, snapshots, hashes, before, Lineage.UNKNOWN);
+    }
+
     public ClusterState(
             ClusterName name,
             Instant at,
@@ -96,21 +108,25 @@ public record ClusterState(
         var views = hosts.stream()
                 .map(old -> old.address().equals(later.address()) ? later : old)
                 .toList();
-        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before);
+        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before, lineage);
     }
 
     /// Returns a copy with the hashes that these members reported.
     public ClusterState with(Map<MemberId, DataHash> told) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before, lineage);
     }
 
     public ClusterState with(Optional<Sighting> earlier) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier, lineage);
+    }
+
+    public ClusterState with(Lineage known) {
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known);
     }
 
     /// Returns a copy with newer views of the endpoints.
     public ClusterState with(List<EndpointView> later) {
-        return new ClusterState(name, at, later, hosts, snapshots, hashes);
+        return new ClusterState(name, at, later, hosts, snapshots, hashes, before, lineage);
     }
 
     public Fingerprint fingerprint() {

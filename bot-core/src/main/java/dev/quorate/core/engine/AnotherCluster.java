@@ -3,51 +3,128 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Detects a different cluster under a known name: the endpoints are wrong, two clusters share hosts, or the cluster
 /// was rebuilt.
 final class AnotherCluster {
     private AnotherCluster() {}
 
-    /// `known` holds the ids that the cluster may have; if it is empty, any id is accepted. Without a quorum, the id
-    /// is read from the logs on the hosts.
-    static Optional<Refusal> refusal(Set<ClusterId> known, ClusterState seen) {
+    /// Without a quorum, the id is read from the logs on the hosts.
+    static Optional<Refusal> refusal(ClusterState seen) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear ->
-                refusal(known, seen, clear.id(), "Its endpoints answer as", "Correct the endpoints");
+                isOurs(seen, clear.id()) ? Optional.empty() : Optional.of(answersAs(seen, clear.id()));
             case ClusterHealth.NoQuorum _ ->
                 seen.hosts().stream()
-                        .flatMap(host -> log(host).stream()
-                                .flatMap(log -> refusal(
-                                        known,
-                                        seen,
-                                        log.cluster(),
-                                        host.address() + " holds a log of",
-                                        "If another cluster shares that host, bring this one back by hand")
-                                        .stream()))
+                        .flatMap(host ->
+                                Lineage.logOn(host)
+                                        .filter(id -> !isOurs(seen, id))
+                                        .map(id -> holds(seen, host, id))
+                                        .stream())
                         .findFirst();
-            case ClusterHealth.Blind _ -> Optional.empty();
+            case ClusterHealth.Blind _ -> split(seen);
         };
     }
 
-    private static Optional<HostView.WalIdentity> log(HostView host) {
-        return host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal);
+    /// An id that is known only by the logs next to it may be recovered from, and nothing else: a plan for it would
+    /// put it on record as the cluster's id.
+    static Planned unlessForAnother(Planned planned, ClusterState seen) {
+        if (!(planned instanceof Plan plan
+                && seen.health() instanceof ClusterHealth.Clear health
+                && plan.clusterId().equals(health.id())
+                && !seen.lineage().accepts(health.id()))) {
+            return planned;
+        }
+        var copies = new Copies(seen, health);
+        return copies.unique().stream()
+                .findFirst()
+                .map(host -> no(
+                        seen,
+                        host + " has data that the cluster lacks: " + copies.words(host) + ".",
+                        "Keep etcd stopped there, and ask `recover cluster from " + host + "`."))
+                .orElseGet(() -> answersAs(seen, health.id()));
     }
 
-    private static Optional<Refusal> refusal(
-            Set<ClusterId> known, ClusterState seen, ClusterId found, String claim, String instead) {
-        return known.isEmpty() || known.contains(found)
-                ? Optional.empty()
-                : Optional.of(new Refusal(
-                        "I planned nothing for " + seen.name() + ".",
-                        claim + " cluster " + found + ", and I know it as "
-                                + known.stream().map(ClusterId::hex).collect(Collectors.joining(" or ")) + ".",
-                        instead + "; if it was rebuilt, write `cluster-id: " + found
-                                + "` under it in my configuration and restart me."));
+    /// A log of the cluster proves that these are its hosts, so any id that it has had may turn up on the others.
+    private static boolean isOurs(ClusterState seen, ClusterId id) {
+        return seen.lineage().accepts(id)
+                || (seen.lineage().knows(id) && withOwnLog(seen).isPresent());
+    }
+
+    private static Optional<HostView> withOwnLog(ClusterState seen) {
+        return seen.hosts().stream()
+                .filter(host ->
+                        Lineage.logOn(host).filter(seen.lineage()::accepts).isPresent())
+                .findFirst();
+    }
+
+    private static Refusal answersAs(ClusterState seen, ClusterId found) {
+        return no(seen, "Its endpoints answer as" + against(seen, found), "Correct the endpoints" + pin(found));
+    }
+
+    /// Next to a log of its own, pinning the other id would only turn the refusal around, unless the cluster has
+    /// been restored by hand: then its own id is the one that the static list gives.
+    private static Refusal holds(ClusterState seen, HostView host, ClusterId found) {
+        var why = host.address() + " holds a log of" + against(seen, found);
+        var own = withOwnLog(seen);
+        if (own.isEmpty()) {
+            return no(seen, why, "If another cluster shares that host, bring this one back by hand" + pin(found));
+        }
+        return no(
+                seen,
+                why,
+                "Find out whose data that is. If somebody restored this cluster by hand and that is the result, write"
+                        + " `cluster-id: " + found + "` under it in my configuration and restart me. If it is another"
+                        + " cluster's, stop etcd there, rename its `member` directory, keep"
+                        + " it, and ask again.");
+    }
+
+    /// Members answer under two of its ids. One without a quorum serves nobody, and can be compared once it is stopped.
+    private static Optional<Refusal> split(ClusterState seen) {
+        var ids = seen.answered().stream()
+                .map(view -> view.status().clusterId())
+                .distinct()
+                .toList();
+        if (ids.size() < 2 || !ids.stream().allMatch(seen.lineage()::knows)) {
+            return Optional.empty();
+        }
+        return seen.answered().stream()
+                .filter(view -> seen.answered().stream()
+                        .filter(other ->
+                                other.status().clusterId().equals(view.status().clusterId()))
+                        .noneMatch(other -> other.reading() instanceof EndpointView.Current))
+                .findFirst()
+                .flatMap(view -> seen.unit(view.endpoint().address())
+                        .map(unit -> no(
+                                seen,
+                                view.endpoint().address() + " answers as cluster "
+                                        + view.status().clusterId() + " at revision "
+                                        + view.status().revision()
+                                        + ", without a quorum. Others answer under another id that this cluster has"
+                                        + " had.",
+                                "Run `" + unit.stopCommand() + "` on "
+                                        + view.endpoint().address()
+                                        + ", which serves nobody now, and delete nothing. Then ask `health`: I compare"
+                                        + " its data with theirs.")));
+    }
+
+    private static String against(ClusterState seen, ClusterId found) {
+        return " cluster " + found + ", and I know it as " + seen.lineage().words() + ".";
+    }
+
+    private static String pin(ClusterId found) {
+        return "; if it was rebuilt, write `cluster-id: " + found + "` under it in my configuration and restart me.";
+    }
+
+    private static Refusal no(ClusterState seen, String why, String instead) {
+        return new Refusal("I planned nothing for " + seen.name() + ".", why, instead);
     }
 }

@@ -48,7 +48,11 @@ final class Answers {
         this.notifier = notifier;
         this.people = people;
         this.clock = clock;
-        this.healthLooks = new HealthLooks(new FurthestSeen(sightings, ledger)::in, clock);
+        var furthest = new FurthestSeen(sightings, ledger.lineages());
+        this.healthLooks = new HealthLooks(
+                seen -> furthest.in(
+                        seen, rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
+                clock);
     }
 
     void answer(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {

@@ -25,7 +25,6 @@ import dev.quorate.core.run.RunState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
@@ -96,8 +95,9 @@ final class Asks {
                 .findFirst()
                 .orElseThrow();
         var seen = new StoredData(queue.cluster()).in(new Observer(queue.cluster(), parts.clock()).look(List.of()));
-        var known = queue.cluster().inventory().id().map(Set::of).orElseGet(() -> ledger.lastIds(queue.name()));
-        var another = AnotherCluster.refusal(known, seen)
+        var remembered = new FurthestSeen(parts.store().sightings(), ledger.lineages())
+                .in(seen, queue.cluster().inventory());
+        var another = AnotherCluster.refusal(remembered)
                 .or(() -> queue.cluster()
                         .inventory()
                         .manager()
@@ -107,15 +107,16 @@ final class Asks {
         if (another.isPresent()) {
             return another.get();
         }
-        var remembered = new FurthestSeen(parts.store().sightings(), ledger).in(seen);
-        var planned = runbook.plan(
-                new Ask(
-                        wanted.runbook(),
-                        queue.name(),
-                        new TypedNames(queue.cluster().names(), seen).in(wanted.slots()),
-                        wanted.reason(),
-                        asker),
-                new Hashes(queue.cluster(), parts.clock()).before(runbook, remembered));
+        var planned = AnotherCluster.unlessForAnother(
+                runbook.plan(
+                        new Ask(
+                                wanted.runbook(),
+                                queue.name(),
+                                new TypedNames(queue.cluster().names(), seen).in(wanted.slots()),
+                                wanted.reason(),
+                                asker),
+                        new Hashes(queue.cluster(), parts.clock()).before(runbook, remembered)),
+                remembered);
         return planned instanceof Plan plan && !wanted.preview()
                 ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
                 : planned;

@@ -1,42 +1,56 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Sightings;
-import dev.quorate.core.run.RunState;
-import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
-/// Remembers how far each cluster's data went. Revisions never decrease on their own: if they did, the data was lost
-/// or replaced.
-record FurthestSeen(Sightings sightings, Ledger ledger) {
-    /// How many runs to search for a recovery. It is among them for as long as an earlier sighting is still compared.
-    private static final int LATEST = 20;
-
-    /// Adds the previous sighting to the look. If the look goes further, it becomes the stored sighting.
-    ClusterState in(ClusterState seen) {
-        var before = sightings.last(seen.name()).filter(then -> !isRecoveredSince(seen.name(), then.at()));
-        if (seen.health() instanceof ClusterHealth.Clear health
-                && before.filter(then -> then.cluster().equals(health.id()) && then.revision() > health.revision())
-                        .isEmpty()) {
+/// Remembers how far each cluster's data went, and under which ids. Revisions never decrease on their own, and no
+/// earlier id returns: if either happens, the data was lost or replaced.
+record FurthestSeen(Sightings sightings, Lineages lineages) {
+    /// Adds the cluster's past to the look. If the look goes further, it becomes the stored sighting.
+    ClusterState in(ClusterState seen, Inventory cluster) {
+        var runs = lineages.runs(seen.name());
+        var before = before(sightings.last(seen.name()), runs);
+        var recorded = Lineages.of(runs, cluster.id());
+        var lineage = before.map(recorded::with).orElse(recorded);
+        var known = seen.with(before)
+                .with(sightings
+                        .highest(seen.name())
+                        .map(lineage::with)
+                        .orElse(lineage)
+                        .withFoundersIn(seen));
+        if (seen.health() instanceof ClusterHealth.Clear health && goesFurther(known, health)) {
             var index = seen.answered().stream()
                     .mapToLong(view -> view.status().raftIndex())
                     .max()
                     .orElse(0);
             sightings.keep(seen.name(), new Sighting(health.id(), health.revision(), index, seen.at()));
         }
-        return seen.with(before);
+        return known;
     }
 
-    /// After a recovery, two people have approved that the cluster continues from another copy.
-    private boolean isRecoveredSince(ClusterName cluster, Instant then) {
-        return ledger.journal().runs(cluster).stream()
-                .limit(LATEST)
-                .map(ledger::progress)
-                .filter(run -> run.state() == RunState.DONE
-                        && run.request().plan().ask().runbook().matches("(recover|restore)-.*"))
-                .anyMatch(run ->
-                        ledger.journal().entries(run.run()).getLast().at().isAfter(then));
+    /// Neither a stranger nor a cluster that has lost data may replace what is known.
+    private static boolean goesFurther(ClusterState seen, ClusterHealth.Clear health) {
+        return seen.lineage().accepts(health.id())
+                && new Copies(seen, health).lost().isEmpty();
+    }
+
+    /// After a recovery or a restore, earlier sightings are void. A restore is a sighting itself: it has proven its id
+    /// and its revision.
+    private static Optional<Sighting> before(Optional<Sighting> stored, List<PastRun> runs) {
+        var latest = runs.reversed().stream().filter(PastRun::startsOver).findFirst();
+        return stored.filter(then -> latest.filter(run -> voids(run, then)).isEmpty())
+                .or(() -> latest.filter(run -> run.kind() == PastRun.Kind.RESTORE)
+                        .map(run -> new Sighting(run.id(), run.revision(), 0, run.at())));
+    }
+
+    private static boolean voids(PastRun run, Sighting then) {
+        return run.at().isAfter(then.at())
+                && !(run.kind() == PastRun.Kind.RESTORE && run.id().equals(then.cluster()));
     }
 }

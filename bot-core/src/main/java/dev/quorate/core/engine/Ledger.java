@@ -1,7 +1,6 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Request;
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.ThreadLines;
@@ -12,12 +11,10 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
-import dev.quorate.core.run.RunState;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,6 +42,7 @@ final class Ledger {
     private final EndpointChooser endpointChooser;
     private final CheckpointSender checkpoints;
     private final Clock clock;
+    private final Lineages lineages;
     /// Written under the lock only.
     private final Map<RunId, Progress> open = new ConcurrentSkipListMap<>();
 
@@ -63,6 +61,7 @@ final class Ledger {
         this.endpointChooser = endpointChooser;
         this.checkpoints = checkpoints;
         this.clock = clock;
+        this.lineages = new Lineages(journal);
     }
 
     /// Reads what was open when the bot went down.
@@ -224,19 +223,8 @@ final class Ledger {
                 .findFirst();
     }
 
-    /// Returns the ids that the cluster may have, from its latest plan. A plan that re-creates the cluster names the
-    /// future id; unless that plan was completed, the id in the plan before it counts too.
-    Set<ClusterId> lastIds(ClusterName cluster) {
-        var ids = new LinkedHashSet<ClusterId>();
-        for (var run : journal.runs(cluster)) {
-            var progress = Progress.of(journal.entries(run));
-            var plan = progress.request().plan();
-            ids.add(plan.clusterId());
-            if (!plan.makesItAnew() || progress.state() == RunState.DONE) {
-                return ids;
-            }
-        }
-        return ids;
+    Lineages lineages() {
+        return lineages;
     }
 
     /// Posts to the run's rooms something that cannot be recorded. Takes no lock, because the lock's holder may be

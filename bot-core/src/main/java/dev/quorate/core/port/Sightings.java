@@ -19,6 +19,11 @@ public interface Sightings {
 
     Optional<Sighting> last(ClusterName cluster);
 
+    /// The sighting with the highest revision that was ever kept, under any id.
+    default Optional<Sighting> highest(ClusterName cluster) {
+        return last(cluster);
+    }
+
     /// Replaces the previous sighting.
     void keep(ClusterName cluster, Sighting seen);
 }

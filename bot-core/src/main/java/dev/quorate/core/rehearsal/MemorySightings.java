@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Sightings in memory, lost when the bot ends.
 final class MemorySightings implements Sightings {
     private final Map<ClusterName, Sighting> seen = new ConcurrentHashMap<>();
+    private final Map<ClusterName, Sighting> highest = new ConcurrentHashMap<>();
 
     @Override
     public Optional<Sighting> last(ClusterName cluster) {
@@ -19,5 +20,11 @@ final class MemorySightings implements Sightings {
     @Override
     public void keep(ClusterName cluster, Sighting sighting) {
         seen.put(cluster, sighting);
+        highest.merge(cluster, sighting, (old, fresh) -> old.revision() > fresh.revision() ? old : fresh);
+    }
+
+    @Override
+    public Optional<Sighting> highest(ClusterName cluster) {
+        return Optional.ofNullable(highest.get(cluster));
     }
 }

@@ -107,7 +107,11 @@ final class SimulatedEtcd {
         }
         var calls = new SimulatedCalls(world, via, deadline);
         return switch (call) {
-            case EtcdCall.Save(var file) -> snapshots.save(file, world.raft.revision);
+            case EtcdCall.Save(var file) -> {
+                var outcome = snapshots.save(file, world.raft.revision);
+                snapshots().forEach(one -> world.saved.put(one.sha256(), one.revision()));
+                yield outcome;
+            }
             case EtcdCall.MoveLeader(var to) -> calls.moveLeader(to);
             case EtcdCall.Remove(var member) -> calls.remove(member);
             case EtcdCall.Add(var url, var learner) -> calls.add(url, learner);

@@ -31,8 +31,10 @@ final class SimulatedHosts {
     HostView look(Address address, Optional<HostFocus> focus) {
         var evidence = new Evidence(changeLog.now(), "ssh " + address, AT_ONCE);
         return reached(address)
-                .<HostView>map(
-                        host -> new HostView.Reached(address, evidence, host.facts(world.raft.id, focus.isPresent())))
+                .<HostView>map(host -> new HostView.Reached(
+                        address,
+                        evidence,
+                        host.facts(host.log.map(world.raft::clusterOf).orElse(world.raft.id), focus.isPresent())))
                 .orElseGet(() -> new HostView.Unreached(
                         address, evidence, HostView.Obstacle.UNREACHABLE, noRoute(address), "Bring the host up."));
     }
@@ -47,6 +49,9 @@ final class SimulatedHosts {
     private Outcome done(SimulatedHost host, Action.OnHost action) {
         var outcome = SimulatedSystemd.act(host, action);
         if (outcome instanceof Outcome.Done) {
+            if (action instanceof Action.SendSnapshot sent) {
+                world.sent = world.saved.getOrDefault(sent.sha256(), world.raft.revision);
+            }
             world.acts.add(action.getClass().getSimpleName() + " " + action.host());
             world.settle();
         }

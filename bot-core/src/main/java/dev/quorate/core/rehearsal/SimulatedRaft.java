@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,10 @@ final class SimulatedRaft {
     private final List<Change> pending = new ArrayList<>();
     private final Map<MemberId, SimulatedCopy> copies = new TreeMap<>();
     private final SimulatedHistories histories = new SimulatedHistories();
+
+    /// The member lists of the cluster ids that are not in use, the first id first.
+    private final LinkedHashMap<ClusterId, List<Member>> formers = new LinkedHashMap<>();
+
     MemberId leader = MemberId.NOBODY;
     long term = 2;
     long revision = 41;
@@ -164,13 +169,41 @@ final class SimulatedRaft {
     }
 
     /// Creates a new cluster of these founders, none of which has started yet.
-    void refound(ClusterId cluster, List<Member> founders) {
+    void refound(ClusterId cluster, List<Member> founders, long at) {
+        become(cluster, founders);
+        alarms.clear();
+        histories.fork(histories.current(), Math.min(at, revision));
+        revision = at;
+    }
+
+    /// Returns to the id and the members that it had before the first restore.
+    void returnToFirstId() {
+        Optional.ofNullable(formers.firstEntry()).ifPresent(first -> returnTo(first.getKey()));
+    }
+
+    void returnTo(ClusterId former) {
+        if (!former.equals(id)) {
+            become(former, formers.getOrDefault(former, List.of()));
+        }
+    }
+
+    private void become(ClusterId cluster, List<Member> list) {
+        formers.put(id, List.copyOf(members.values()));
         id = cluster;
         members.clear();
-        founders.forEach(member -> members.put(member.id(), member));
+        list.forEach(member -> members.put(member.id(), member));
         pending.clear();
-        alarms.clear();
         leader = MemberId.NOBODY;
+    }
+
+    /// The cluster that this member's log belongs to.
+    ClusterId clusterOf(MemberId member) {
+        return formers.entrySet().stream()
+                .filter(former ->
+                        former.getValue().stream().anyMatch(one -> one.id().equals(member)))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(id);
     }
 
     /// The member has come up and published itself.

@@ -8,7 +8,9 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -20,6 +22,11 @@ final class SimulatedWorld {
     final Version version;
     /// Every changing action that took effect, in order.
     final List<String> acts = new ArrayList<>();
+
+    /// The revisions of the saved snapshots by checksum, and that of the one that was last sent to a host.
+    final Map<String, Long> saved = new HashMap<>();
+
+    long sent;
 
     private final List<SimulatedHost> hosts;
     private final int members;
@@ -35,9 +42,18 @@ final class SimulatedWorld {
     }
 
     /// All hosts lose power. Those in `first` come back first, with the data of an earlier revision, and continue from
-    /// it as a majority. The others then return with their own data.
+    /// it as a majority. The others then return with their own data. Old disks and static lists both have
+    /// the id from before any restore.
     void goBack(long revision, List<Integer> first) {
         hosts.forEach(host -> host.running = false);
+        raft.returnToFirstId();
+        first.stream()
+                .map(this::host)
+                .forEach(host -> raft.withPeerUrl(host.peerUrl())
+                        .filter(_ -> host.log
+                                .filter(id -> !raft.clusterOf(id).equals(raft.id))
+                                .isPresent())
+                        .ifPresent(member -> host.log = Optional.of(member.id())));
         raft.goBack(first.stream().flatMap(number -> host(number).log.stream()).toList(), revision);
         settle();
     }
@@ -96,6 +112,7 @@ final class SimulatedWorld {
     private void start(SimulatedHost host) {
         host.founding.ifPresent(this::found);
         host.founding = Optional.empty();
+        host.log.filter(_ -> standsAlone(host)).map(raft::clusterOf).ifPresent(raft::returnTo);
         host.says("Starting " + SimulatedHost.UNIT + " - etcd2...");
         if (host.log.isEmpty() && host.startsAsProxy() && !host.broken) {
             host.becomesProxy();
@@ -142,7 +159,8 @@ final class SimulatedWorld {
                                         founder.peerUrls(),
                                         List.of(),
                                         false))
-                                .toList()));
+                                .toList(),
+                        sent + made.bump()));
     }
 
     private Optional<Member> joining(SimulatedHost host) {

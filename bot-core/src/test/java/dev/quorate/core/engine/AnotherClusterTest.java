@@ -3,14 +3,14 @@ package dev.quorate.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.plan.Refusal;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the cluster found under a name is the one that the bot knows by that name.
 final class AnotherClusterTest {
-    private static final Set<ClusterId> OTHER = Set.of(new ClusterId(0xb));
+    private static final Lineage OTHER = Lineage.of(new ClusterId(0xb));
 
     private static Scene silent() {
         return Scene.of(3).silent(1).silent(2).silent(3);
@@ -18,7 +18,7 @@ final class AnotherClusterTest {
 
     @Test
     void endpoints_that_answer_as_another_cluster_are_not_worked_on() {
-        assertThat(AnotherCluster.refusal(OTHER, Scene.of(3).state()))
+        assertThat(AnotherCluster.refusal(Scene.of(3).state().with(OTHER)))
                 .map(Refusal::why)
                 .contains("Its endpoints answer as cluster 181c969f82c4656, and I know it as b.");
     }
@@ -26,15 +26,15 @@ final class AnotherClusterTest {
     /// Two clusters share three hosts, and each host shows the etcd of the healthy one.
     @Test
     void logs_of_another_cluster_on_the_hosts_of_one_that_is_silent_are_not_touched() {
-        assertThat(AnotherCluster.refusal(OTHER, silent().state()))
+        assertThat(AnotherCluster.refusal(silent().state().with(OTHER)))
                 .map(Refusal::why)
                 .contains("10.0.1.1 holds a log of cluster 181c969f82c4656, and I know it as b.");
     }
 
     @Test
     void its_own_logs_and_those_of_a_cluster_that_we_never_knew_are_worked_on() {
-        assertThat(AnotherCluster.refusal(Set.of(Scene.CLUSTER), silent().state()))
+        assertThat(AnotherCluster.refusal(silent().state().with(Lineage.of(Scene.CLUSTER))))
                 .isEmpty();
-        assertThat(AnotherCluster.refusal(Set.of(), silent().state())).isEmpty();
+        assertThat(AnotherCluster.refusal(silent().state())).isEmpty();
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
@@ -41,7 +42,7 @@ record LostCluster(ClusterState seen) {
                 .map(Url::address)
                 .filter(address -> !isProxy(address) && !hasLeft(address))
                 .forEach(hosts::add);
-        survivors().forEach(survivor -> hosts.add(survivor.place().address()));
+        holders().forEach(survivor -> hosts.add(survivor.place().address()));
         return List.copyOf(hosts);
     }
 
@@ -57,9 +58,10 @@ record LostCluster(ClusterState seen) {
     }
 
     /// Checks for the state that `remove member` leaves: the log is set aside, and etcd does not start at boot. Such a
-    /// host's endpoint may stay in the configuration for a long time.
+    /// host's endpoint may stay in the configuration for a long time. A restore that was cut off leaves the same.
     private boolean hasLeft(Address address) {
-        return seen.unit(address)
+        return !seen.lineage().heldDown().contains(address)
+                && seen.unit(address)
                         .filter(unit -> unit.stopped() && unit.enablement().equals("disabled"))
                         .isPresent()
                 && seen.facts(address)
@@ -69,8 +71,17 @@ record LostCluster(ClusterState seen) {
                         .isPresent();
     }
 
-    /// Names the endpoints that do not count as members.
+    /// Names the endpoints that do not count as members, and the logs that do not count as survivors.
     List<String> remarks() {
+        var survivors = survivors();
+        var outdated = holders().stream()
+                .filter(one -> !survivors.contains(one) && !one.isEmpty())
+                .map(one -> one.holds() + " of cluster " + one.log().cluster()
+                        + ", an id from before a restore; that data is not used, and not deleted");
+        return Stream.concat(outdated, left().stream()).toList();
+    }
+
+    private List<String> left() {
         return seen.endpoints().stream()
                 .map(view -> view.endpoint().address())
                 .filter(this::hasLeft)
@@ -79,9 +90,42 @@ record LostCluster(ClusterState seen) {
                 .toList();
     }
 
-    /// Returns the survivors, most data first. A log belongs to a retired member if its host has no endpoint and does
-    /// not start etcd at boot.
+    /// Returns the survivors, most data first. Logs under different cluster ids cannot work together, so those of an id
+    /// that gives way to another are left out.
     List<Survivor> survivors() {
+        var all = holders();
+        return all.stream()
+                .filter(one -> all.stream()
+                        .noneMatch(other ->
+                                givesWay(one.log().cluster(), other.log().cluster(), all)))
+                .toList();
+    }
+
+    private boolean givesWay(ClusterId id, ClusterId rival, List<Survivor> all) {
+        if (rival.equals(id) || isEmpty(rival, all)) {
+            return false;
+        }
+        return isEmpty(id, all)
+                || seen.lineage().supersedes(rival, id)
+                || (seen.health() instanceof ClusterHealth.Clear health
+                        && health.id().equals(id)
+                        && hasUniqueData(rival, health, all));
+    }
+
+    private boolean hasUniqueData(ClusterId id, ClusterHealth.Clear health, List<Survivor> all) {
+        var unique = new Copies(seen, health).unique();
+        return all.stream()
+                .anyMatch(one -> one.log().cluster().equals(id)
+                        && unique.contains(one.place().address()));
+    }
+
+    private static boolean isEmpty(ClusterId id, List<Survivor> all) {
+        return all.stream().filter(one -> one.log().cluster().equals(id)).allMatch(Survivor::isEmpty);
+    }
+
+    /// Returns the hosts that hold a log, of whichever cluster id. A log belongs to a retired member if its host has no
+    /// endpoint and does not start etcd at boot.
+    List<Survivor> holders() {
         return seen.hosts().stream()
                 .filter(HostView.Reached.class::isInstance)
                 .map(HostView.Reached.class::cast)

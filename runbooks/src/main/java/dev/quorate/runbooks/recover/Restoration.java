@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -32,16 +31,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The restore plan: stop all hosts, set their data aside, restore the snapshot on each, and start all together. A
+/// The restore plan: stop all hosts, set their data aside, restore the snapshot on each, and start all together. No
+/// boot starts etcd meanwhile: on empty data directories it would bootstrap an empty cluster and serve it. A
 /// fresh token gives the new cluster a different id, which is known in advance, so no old member that comes back can
 /// talk to it.
 record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot snapshot) {
-    /// More revisions than any cluster writes between two snapshots, so no watcher mistakes an old one for a new one.
-    private static final long BUMP = 1_000_000_000;
-
     Planned plan() {
         var places = cluster.places();
-        var genesis = Genesis.of(suffix(), founders(places));
+        var genesis = Genesis.of(token(), founders(places));
         return refusal(places)
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> genesis.<Planned>map(ids -> plan(places, ids))
@@ -79,6 +76,9 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
 
     private Plan plan(List<EtcdHost> places, Genesis genesis) {
         var steps = new ArrayList<Step>();
+        places.stream()
+                .filter(place -> place.unit().startsAtBoot())
+                .forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
         places.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
         places.forEach(place -> steps.add(HostSteps.setAside(place, suffix(), Risk.DISASTER)));
         places.forEach(place -> steps.add(send(place)));
@@ -132,7 +132,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                         place.owner(),
                         name(place),
                         initialCluster(),
-                        suffix(),
+                        token(),
                         cluster.peerUrl(place),
                         bump()),
                 new HostCheck.HoldsLog(at, place.data(), log),
@@ -149,17 +149,41 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
 
     /// Nothing is undone once a majority answers, because it serves clients and their writes exist nowhere else.
     private List<Step> starts(List<EtcdHost> places, Genesis genesis) {
-        var steps = new ArrayList<>(
-                places.stream().map(place -> start(place, genesis)).toList());
         var majority = places.size() / 2 + 1;
-        steps.subList(majority, steps.size()).replaceAll(Step::forGood);
-        steps.add(
-                majority,
-                VerifySteps.that(ask, "Verify that a majority answers", new ClusterCheck.HealthyVoters(majority), 120)
-                        .sealing("what is written from now on is not in the snapshot"));
+        var steps = new ArrayList<Step>();
+        places.subList(0, majority).forEach(place -> steps.addAll(bringUp(place, genesis)));
+        steps.add(VerifySteps.that(ask, "Verify that a majority answers", new ClusterCheck.HealthyVoters(majority), 120)
+                .sealing("what is written from now on is not in the snapshot"));
+        places.subList(majority, places.size())
+                .forEach(place -> bringUp(place, genesis).forEach(step -> steps.add(step.forGood())));
         return steps;
     }
 
+    /// Enables before it starts, so that a started member is back after a reboot, and kubelet finds the manifest.
+    private List<Step> bringUp(EtcdHost place, Genesis genesis) {
+        return canBeEnabled(place)
+                ? List.of(enable(place, genesis), start(place, genesis))
+                : List.of(start(place, genesis));
+    }
+
+    private static boolean canBeEnabled(EtcdHost place) {
+        return place.unit().startsAtBoot() || place.unit().enablement().equals("disabled");
+    }
+
+    private Step enable(EtcdHost place, Genesis genesis) {
+        var usual = HostSteps.enable(place);
+        return new Step(
+                usual.title(),
+                Risk.DISASTER,
+                usual.target(),
+                holds(place, genesis),
+                usual.action(),
+                usual.after(),
+                usual.undo(),
+                usual.waitSeconds());
+    }
+
+    /// The undo disables before it masks: a mask hides whether a boot starts the unit.
     private Step start(EtcdHost place, Genesis genesis) {
         var at = place.address();
         var unit = place.unit().name();
@@ -170,7 +194,15 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 holds(place, genesis),
                 new Action.Start(at, unit, cluster.peerUrl(place)),
                 new HostCheck.Runs(at, unit),
-                new Undo.By("stop and mask it", List.of(new Action.Fence(at, unit)), new HostCheck.Fenced(at, unit)),
+                canBeEnabled(place)
+                        ? new Undo.By(
+                                "disable, stop and mask it",
+                                List.of(new Action.Disable(at, unit), new Action.Fence(at, unit)),
+                                new HostCheck.Fenced(at, unit))
+                        : new Undo.By(
+                                "stop and mask it",
+                                List.of(new Action.Fence(at, unit)),
+                                new HostCheck.Fenced(at, unit)),
                 60);
     }
 
@@ -179,14 +211,18 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         var remarks = new ArrayList<String>();
         remarks.add("the snapshot is " + age.toMinutes() + " min old, revision " + snapshot.revision() + ", "
                 + snapshot.bytes() + " bytes: what was written since is lost, and all v2 data");
-        remarks.add("it will be another cluster, " + genesis.clusterId() + ", with new member ids");
-        remarks.add(
-                bump() > 0
-                        ? "revisions jump ahead by " + bump() + ", so that no watcher takes an old one for a new one"
-                        : withoutBump(places));
-        cluster.survivors()
-                .forEach(one -> remarks.add("WARNING: " + one.line() + " still has data; `recover cluster from "
-                        + one.place().address() + "` may lose less"));
+        remarks.add("it will be another cluster, " + genesis.clusterId()
+                + ", with new member ids; I will know it by that id, and `cluster-id` can stay as it is");
+        remarks.addAll(jump().remarks());
+        cluster.survivors().stream()
+                .filter(one -> !one.isEmpty())
+                .map(this::givenUp)
+                .forEach(remarks::add);
+        places.stream()
+                .filter(place -> !canBeEnabled(place))
+                .forEach(place -> remarks.add("WARNING: " + place.unit().name() + " on " + place.address() + " is "
+                        + place.unit().enablement()
+                        + ", so I cannot disable it: do not reboot that host during the run"));
         remarks.addAll(new KeptCopies(cluster.seen()).warnings(snapshot.revision()));
         cluster.unreached()
                 .forEach(host -> remarks.add("WARNING: I cannot see what " + host.address()
@@ -196,26 +232,14 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         return remarks;
     }
 
-    private static String withoutBump(List<EtcdHost> places) {
-        return places.stream()
-                .filter(place -> place.host()
-                        .facts()
-                        .restorerVersion()
-                        .filter(tool -> !tool.bumpsRevisions())
-                        .isPresent())
-                .findFirst()
-                .map(place -> tool(place) + " on " + place.address() + " "
-                        + VersionEffect.RESTORE_KEEPS_REVISIONS.effect() + ": "
-                        + VersionEffect.RESTORE_KEEPS_REVISIONS.remedy())
-                .orElseGet(() -> "etcd " + version(places)
-                        + " cannot let revisions jump ahead: restart every client that keeps a watch cache");
-    }
-
-    /// `/usr/bin/etcdctl 3.4.23`.
-    private static String tool(EtcdHost place) {
-        var facts = place.host().facts();
-        return facts.restorer().orElseThrow() + " "
-                + facts.restorerVersion().map(Version::toString).orElse("");
+    private String givenUp(Survivor one) {
+        var isLess = one.extent()
+                .filter(extent -> extent.atMost() < snapshot.revision())
+                .isPresent();
+        return isLess
+                ? one.holds() + ", less than the snapshot; that is set aside"
+                : "WARNING: " + one.line() + " still has data; `recover cluster from "
+                        + one.place().address() + "` may lose less";
     }
 
     private HostView.WalIdentity log(EtcdHost place, Genesis genesis) {
@@ -245,19 +269,19 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         return places.stream().map(EtcdHost::version).min(Version::compareTo).orElse(new Version(3, 4, 0));
     }
 
-    /// Bumps revisions on all hosts or none, because the restored members must be equal. The restore tool's version
-    /// decides; it may be older or newer than etcd.
-    private long bump() {
-        var places = cluster.places();
-        return places.stream()
-                        .map(place -> place.host().facts().restorerVersion().orElseGet(() -> version(places)))
-                        .allMatch(Version::bumpsRevisions)
-                ? BUMP
-                : 0;
+    private RevisionJump jump() {
+        return new RevisionJump(cluster, snapshot, version(cluster.places()));
     }
 
-    /// Returns the suffix of the files that are set aside and sent, also the new cluster's token. It is unique per
-    /// plan.
+    private long bump() {
+        return jump().by();
+    }
+
+    private String token() {
+        return cluster.seen().lineage().token(suffix());
+    }
+
+    /// Returns the suffix of the files that are set aside and sent. It is unique per plan.
     private String suffix() {
         return Stamp.suffix(cluster.seen());
     }

@@ -45,6 +45,11 @@ public final class RestoreCluster implements Runbook {
             case ClusterHealth.Clear health
             when !new KeptCopies(seen).snapshotsBeyond(health.revision()).isEmpty() ->
                 servesLess(new Copies(seen, health), refusals);
+            case ClusterHealth.Clear health
+            when !new Copies(seen, health).unique().isEmpty() -> lacksData(new Copies(seen, health), refusals);
+            case ClusterHealth.Clear health
+            when new Copies(seen, health).lost().isPresent() && seen.snapshot().isPresent() ->
+                hasLostData(new Copies(seen, health), refusals);
             case ClusterHealth.Clear health ->
                 refusals.no(
                         "It has not lost its quorum: " + health.quorum().words() + "; a restore would throw away what"
@@ -67,6 +72,23 @@ public final class RestoreCluster implements Runbook {
                         .orElse("If it has lost its data, stop etcd on every member, which ends the service and"
                                 + " deletes nothing. Then ask `restore cluster from "
                                 + furthest.fileName() + "`. What it holds now is set aside by that."));
+    }
+
+    private static Refusal lacksData(Copies copies, Refusals refusals) {
+        var host = copies.unique().getFirst();
+        return refusals.no(
+                "It has a quorum, and " + host + " has data that it lacks: " + copies.words(host) + ".",
+                "Keep etcd stopped there, and ask `recover cluster from " + host + "`.");
+    }
+
+    private static Refusal hasLostData(Copies copies, Refusals refusals) {
+        var then = copies.lost().orElseThrow();
+        return refusals.no(
+                "It has a quorum and serves revision " + copies.cluster().revision() + ". It had revision "
+                        + then.revision() + " at " + copies.time(then.at())
+                        + ", and no snapshot goes further than it does now.",
+                "If you want a snapshot all the same, stop etcd on every member, which ends the service and deletes"
+                        + " nothing. Then ask again. What it holds now is set aside by that.");
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {

@@ -184,7 +184,8 @@ class RestoreTest {
             var told = bot.told();
             bot.runs(LATEST);
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
-            assertThat(bot.kinds().substring(acts.length() + 1)).startsWith("Fence Fence Fence");
+            assertThat(bot.kinds().substring(acts.length() + 1))
+                    .startsWith("Disable Disable Disable Fence Fence Fence");
         }
     }
 }

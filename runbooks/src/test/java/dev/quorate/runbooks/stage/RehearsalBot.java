@@ -3,6 +3,7 @@ package dev.quorate.runbooks.stage;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Version;
@@ -50,6 +51,9 @@ public final class RehearsalBot implements AutoCloseable {
 
     /// Makes the entries of the configuration from the cluster. Takes effect at the next start.
     public Function<Engine.Watched, List<Engine.Watched>> entries = List::of;
+
+    /// The `cluster-id` of the configuration. Takes effect at the next start.
+    public Optional<ClusterId> pinned = Optional.empty();
 
     public ScriptedChat chat = new ScriptedChat("console");
     private final SimulatedCluster.Size size;
@@ -249,6 +253,6 @@ public final class RehearsalBot implements AutoCloseable {
 
     private Inventory inventory() {
         var own = cluster.inventory(List.of("console:ops"));
-        return new Inventory(own.name(), own.endpoints(), own.moreHosts(), own.rooms(), own.id(), manager);
+        return new Inventory(own.name(), own.endpoints(), own.moreHosts(), own.rooms(), pinned, manager);
     }
 }

@@ -1,0 +1,134 @@
+package dev.quorate.core.cluster;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the bot knows of a cluster's past. A restore gives a cluster another id, and an earlier id can come back: from
+/// an old disk, or when hosts with empty disks bootstrap from their static list.
+///
+/// - `had`: the ids under which it has served, oldest first. An id that it returned to on purpose is listed again
+/// - `own`: the ids that need no further proof: the pinned one, or else that of the latest plan, and all that the
+///   bot's restores connect with it. Empty if any cluster is accepted
+/// - `reached`: the highest revision that it is known to have had, under any id
+/// - `heldDown`: the hosts of recoveries and restores that did not finish. They look retired, and are not
+public record Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown) {
+    public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
+
+    /// What etcd takes if no `initial-cluster-token` is set.
+    private static final String DEFAULT_TOKEN = "etcd-cluster";
+
+    private static final String AFTER = "-after-";
+
+    public Lineage {
+        had = List.copyOf(had);
+        own = Set.copyOf(own);
+        heldDown = Set.copyOf(heldDown);
+    }
+
+    /// A cluster of which only this id is known.
+    public static Lineage of(ClusterId id) {
+        return new Lineage(List.of(id), Set.of(id), 0, Set.of());
+    }
+
+    /// Whether a cluster with this id may be worked on.
+    public boolean accepts(ClusterId id) {
+        return own.isEmpty() || own.contains(id);
+    }
+
+    public boolean knows(ClusterId id) {
+        return had.contains(id) || own.contains(id);
+    }
+
+    /// The id that it should have now.
+    public Optional<ClusterId> current() {
+        return had.isEmpty() ? Optional.empty() : Optional.of(had.getLast());
+    }
+
+    /// Whether the data under `earlier` was given up for that under `later`, and never taken up again. A restore that
+    /// did not get as far as serving is earlier than everything.
+    public boolean supersedes(ClusterId later, ClusterId earlier) {
+        return knows(earlier) && had.lastIndexOf(earlier) < had.indexOf(later);
+    }
+
+    /// Whether the cluster has had this id, and has moved on to another one.
+    public boolean isPast(ClusterId id) {
+        return had.contains(id) && had.stream().anyMatch(other -> supersedes(other, id));
+    }
+
+    /// Adds the ids that the static lists of its hosts give. The record need not have them: the list may have been
+    /// rewritten, or the cluster restored before the bot first saw it.
+    public Lineage withFoundersIn(ClusterState seen) {
+        var founded = seen.hosts().stream()
+                .filter(host -> logOn(host).filter(this::knows).isPresent())
+                .flatMap(host -> foundedBy(host).stream())
+                .filter(id -> !knows(id))
+                .distinct();
+        return new Lineage(Stream.concat(founded, had.stream()).toList(), own, reached, heldDown);
+    }
+
+    /// Adds what a look has seen. Without a record, that is all there is to know.
+    public Lineage with(Sighting sighting) {
+        return new Lineage(
+                had.isEmpty() ? List.of(sighting.cluster()) : had,
+                own,
+                Math.max(reached, sighting.revision()),
+                heldDown);
+    }
+
+    /// The token for a restore. It names the id that the restore replaces, which the record would otherwise lack if
+    /// only the configuration has it.
+    public String token(String unique) {
+        return unique + current().map(id -> AFTER + id.hex()).orElse("");
+    }
+
+    /// The id that the restore with this token replaced, if the token names it.
+    public static Optional<ClusterId> replacedWith(String token) {
+        var at = token.lastIndexOf(AFTER);
+        return at < 0 ? Optional.empty() : ClusterId.parse(token.substring(at + AFTER.length()));
+    }
+
+    /// The ids that it is known by, the current one first: `7de2 or 6c85`.
+    public String words() {
+        return Stream.concat(
+                        had.reversed().stream(),
+                        own.stream().sorted((a, b) -> a.hex().compareTo(b.hex())))
+                .filter(own::contains)
+                .distinct()
+                .map(ClusterId::hex)
+                .collect(Collectors.joining(" or "));
+    }
+
+    /// The cluster whose log lies on this host.
+    public static Optional<ClusterId> logOn(HostView host) {
+        return host.seen()
+                .flatMap(HostView.Facts::data)
+                .flatMap(HostView.DataDirectory::wal)
+                .map(HostView.WalIdentity::cluster);
+    }
+
+    /// The cluster that this host would bootstrap if its disk were empty.
+    public static Optional<ClusterId> foundedBy(HostView host) {
+        return host.unit()
+                .flatMap(unit -> unit.setting("ETCD_INITIAL_CLUSTER")
+                        .flatMap(list -> Genesis.of(
+                                unit.setting("ETCD_INITIAL_CLUSTER_TOKEN").orElse(DEFAULT_TOKEN), founders(list))))
+                .map(Genesis::clusterId);
+    }
+
+    /// A member with several peer URLs is listed once for each.
+    private static List<Genesis.Founder> founders(String list) {
+        return Arrays.stream(list.split(",", -1))
+                .map(seat -> List.of(seat.strip().split("=", 2)))
+                .collect(Collectors.groupingBy(
+                        List::getFirst,
+                        Collectors.flatMapping(seat -> Url.parse(seat.getLast()).stream(), Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(seat -> new Genesis.Founder(seat.getKey(), seat.getValue()))
+                .toList();
+    }
+}

@@ -1,0 +1,96 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// What one run says about the past of its cluster.
+///
+/// - `id`: that of its plan; for a restore, the new one
+/// - `replaced`: the id before a restore, if its plan names it
+/// - `served`: whether it has passed a point of no return; after that a restored cluster has clients
+/// - `revision`: one that the cluster had, or that this run may have given it; 0 if it names none
+/// - `at`: of its last event
+record PastRun(
+        Kind kind,
+        ClusterId id,
+        Optional<ClusterId> replaced,
+        RunState state,
+        boolean touched,
+        boolean served,
+        long revision,
+        List<Address> hosts,
+        Instant at) {
+    enum Kind {
+        ORDINARY,
+        RECOVERY,
+        RESTORE
+    }
+
+    static PastRun of(List<Entry> entries) {
+        if (entries.isEmpty()) {
+            throw new Journal.JournalException("the record has nothing of a run that it lists");
+        }
+        var run = Progress.of(entries);
+        var plan = run.request().plan();
+        var kind = kind(plan);
+        return new PastRun(
+                kind,
+                plan.clusterId(),
+                replaced(plan),
+                run.state(),
+                run.touched(),
+                run.pointsPassed().stream().anyMatch(step -> step <= run.verified()),
+                kind == Kind.RESTORE && !run.touched() ? 0 : revision(plan),
+                plan.focus().stream().map(HostFocus::address).toList(),
+                entries.getLast().at());
+    }
+
+    boolean isDone() {
+        return state == RunState.DONE;
+    }
+
+    /// Whether people have approved that the cluster continues from another copy, and it does.
+    boolean startsOver() {
+        return kind == Kind.RESTORE ? served : kind == Kind.RECOVERY && isDone();
+    }
+
+    List<Address> heldDown() {
+        return kind != Kind.ORDINARY && touched && !isDone() ? hosts : List.of();
+    }
+
+    private static Kind kind(Plan plan) {
+        if (plan.makesItAnew()) {
+            return Kind.RESTORE;
+        }
+        return plan.ask().runbook().startsWith("recover-") ? Kind.RECOVERY : Kind.ORDINARY;
+    }
+
+    private static Optional<ClusterId> replaced(Plan plan) {
+        return plan.steps().stream()
+                .map(Step::action)
+                .filter(Action.RestoreData.class::isInstance)
+                .map(Action.RestoreData.class::cast)
+                .findFirst()
+                .flatMap(made -> Lineage.replacedWith(made.token()));
+    }
+
+    private static long revision(Plan plan) {
+        return plan.steps().stream()
+                .mapToLong(step -> step.after() instanceof ClusterCheck.AllHealthy(_, var revision) ? revision : 0)
+                .max()
+                .orElse(0);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.DataExtent;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.runbooks.steps.EtcdHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// How far a restore lets revisions jump: beyond every revision that a client can have seen. A client that meets a
+/// lower one keeps its cache and misses all changes, without an error.
+///
+/// - `etcd`: stands in for a restore tool that does not tell its version
+record RevisionJump(LostCluster cluster, Snapshot snapshot, Version etcd) {
+    /// For writes that nobody saw, for each week since the snapshot: 1,650 a second.
+    private static final long WEEKLY_MARGIN = 1_000_000_000;
+
+    /// Zero unless the tools on all hosts can do it, because the restored members must be equal.
+    long by() {
+        var weeks =
+                Math.max(0, Duration.between(snapshot.at(), cluster.seen().at()).toDays() / 7);
+        return unable().isPresent() ? 0 : highest() - snapshot.revision() + (weeks + 1) * WEEKLY_MARGIN;
+    }
+
+    List<String> remarks() {
+        return unable().map(place -> List.of(goesBack(), because(place)))
+                .orElseGet(() -> List.of("revisions jump ahead to " + (snapshot.revision() + by())
+                        + ", beyond the highest that I know of (" + highest()
+                        + "), so that no watcher takes an old one for a new one"));
+    }
+
+    private String goesBack() {
+        return "WARNING: revisions go back to " + snapshot.revision()
+                + (highest() > snapshot.revision() ? ", from " + highest() + " or more" : "")
+                + ". Afterwards restart every client that watches or caches keys (each kube-apiserver, Patroni,"
+                + " Calico, CoreDNS), or it serves stale data without an error";
+    }
+
+    private String because(EtcdHost place) {
+        var facts = place.host().facts();
+        var row = VersionEffect.RESTORE_KEEPS_REVISIONS;
+        return facts.restorerVersion()
+                        .map(version -> facts.restorer().orElseThrow() + " " + version + " on " + place.address())
+                        .orElse("etcd " + etcd)
+                + " " + row.effect() + ": " + row.remedy();
+    }
+
+    /// The tool's own version decides; it may be older or newer than etcd.
+    private Optional<EtcdHost> unable() {
+        return cluster.places().stream()
+                .filter(place ->
+                        !place.host().facts().restorerVersion().orElse(etcd).bumpsRevisions())
+                .findFirst();
+    }
+
+    private long highest() {
+        var seen = cluster.seen();
+        return Stream.of(
+                        Stream.of(snapshot.revision(), seen.lineage().reached()),
+                        seen.snapshots().stream().map(Snapshot::revision),
+                        seen.answered().stream().map(view -> view.status().revision()),
+                        seen.hosts().stream()
+                                .flatMap(host ->
+                                        host.seen().flatMap(HostView.Facts::data).flatMap(DataExtent::of).stream())
+                                .map(DataExtent::revision))
+                .flatMap(revisions -> revisions)
+                .reduce(0L, Math::max);
+    }
+}
