@@ -31,13 +31,21 @@ import java.util.stream.Stream;
 final class Asks {
     private final Engine.Parts parts;
     private final Rooms rooms;
+    private final Doubles doubles;
     private final Ledger ledger;
     private final Notifier notifier;
     private final EndpointChooser endpointChooser;
 
-    Asks(Engine.Parts parts, Rooms rooms, Ledger ledger, Notifier notifier, EndpointChooser endpointChooser) {
+    Asks(
+            Engine.Parts parts,
+            Rooms rooms,
+            Doubles doubles,
+            Ledger ledger,
+            Notifier notifier,
+            EndpointChooser endpointChooser) {
         this.parts = parts;
         this.rooms = rooms;
+        this.doubles = doubles;
         this.ledger = ledger;
         this.notifier = notifier;
         this.endpointChooser = endpointChooser;
@@ -95,6 +103,13 @@ final class Asks {
                 .findFirst()
                 .orElseThrow();
         var seen = new StoredData(queue.cluster()).in(new Observer(queue.cluster(), parts.clock()).look(List.of()));
+        if (!wanted.preview()) {
+            doubles.compare(queue, seen.fingerprint());
+            var taken = doubles.taken(queue, seen.fingerprint());
+            if (taken.isPresent()) {
+                return taken.get();
+            }
+        }
         var remembered = new FurthestSeen(parts.store().sightings(), ledger.lineages())
                 .in(seen, queue.cluster().inventory());
         var another = AnotherCluster.refusal(remembered)

@@ -139,9 +139,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
         rooms = new Rooms(queues);
         completion = new Completion(grammar, rooms, ledger);
         var expiry = new Expiry(clock);
-        votes = new Votes(rooms, ledger, notifier, parts.people(), approverCheck, expiry, clock);
+        var doubles = new Doubles(rooms, ledger, clock);
+        votes = new Votes(rooms, doubles, ledger, notifier, parts.people(), approverCheck, expiry, clock);
         people = parts.people();
-        var asks = new Asks(parts, rooms, ledger, notifier, endpointChooser);
+        var asks = new Asks(parts, rooms, doubles, ledger, notifier, endpointChooser);
         dispatch = new Dispatch(
                 new Guide(grammar, rooms, ledger, notifier, asks),
                 notifier,

@@ -45,6 +45,11 @@ public final class HostNames {
         table = new Table(Map.of(), configured, Map.of(), Map.of());
     }
 
+    /// Whether people wrote the inventory, so that its names may be other names for anything.
+    boolean isConfigured() {
+        return resolver.isPresent();
+    }
+
     Inventory configured() {
         return configured;
     }

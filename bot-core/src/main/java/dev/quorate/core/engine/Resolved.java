@@ -42,7 +42,7 @@ record Resolved(Map<Address, Set<Address>> addresses) {
         return spelling(address).matches("localhost|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
     }
 
-    private Set<Address> of(Address name) {
+    Set<Address> of(Address name) {
         return addresses.getOrDefault(name, Set.of());
     }
 

@@ -27,6 +27,7 @@ import java.util.function.BiConsumer;
 /// vote that matches no plan gets an answer but creates no event.
 final class Votes {
     private final Rooms rooms;
+    private final Doubles doubles;
     private final Ledger ledger;
     private final Notifier notifier;
     private final People people;
@@ -36,6 +37,7 @@ final class Votes {
 
     Votes(
             Rooms rooms,
+            Doubles doubles,
             Ledger ledger,
             Notifier notifier,
             People people,
@@ -43,6 +45,7 @@ final class Votes {
             Expiry expiry,
             Clock clock) {
         this.rooms = rooms;
+        this.doubles = doubles;
         this.ledger = ledger;
         this.notifier = notifier;
         this.people = people;
@@ -51,9 +54,13 @@ final class Votes {
         this.clock = clock;
     }
 
-    /// Looks up all people first, outside the lock, so that a slow chat blocks nobody.
-    void approve(Incoming incoming, ParsedCommand.Approve said) {
+    /// Looks up people and clusters first, outside the lock, so that a slow chat or host blocks nobody.
+    void approve(Incoming incoming, ParsedCommand.Approve said) throws InterruptedException {
         var run = waiting(incoming, said.plan());
+        if (run.isPresent()) {
+            var plan = run.get().request().plan();
+            doubles.compare(rooms.queue(plan.ask().cluster()).orElseThrow(), plan.fingerprint());
+        }
         var facts = run.map(plan -> approverCheck.facts(plan, rooms.of(plan), incoming))
                 .orElseGet(() -> approverCheck.facts(incoming, Optional.of("its card is on its way")));
         approve(incoming, said, facts);
@@ -196,9 +203,13 @@ final class Votes {
         } else if (ruling instanceof Ruling.Permitted(var permit)
                 && clock.now().isBefore(progress.request().expires())) {
             rooms.queue(permit.plan().ask().cluster())
-                    .filter(queue -> queue.closed().isEmpty())
+                    .filter(queue -> closed(queue, permit).isEmpty())
                     .ifPresent(queue -> begin(queue, progress, permit));
         }
+    }
+
+    private Optional<Refusal> closed(RunQueue queue, Permit permit) {
+        return queue.closed().or(() -> doubles.taken(queue, permit.plan().fingerprint()));
     }
 
     private void begin(RunQueue queue, Progress progress, Permit permit) {
@@ -314,7 +325,7 @@ final class Votes {
 
     private void permit(Incoming incoming, Progress progress, Person person, Vote vote, Permit permit) {
         var queue = rooms.queue(permit.plan().ask().cluster()).orElseThrow();
-        var closed = queue.closed();
+        var closed = closed(queue, permit);
         if (closed.isPresent()) {
             refuse(
                     incoming,

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Reads `clusters`. An endpoint may belong to only one cluster. Under two names the same etcd would have two run
-/// queues, and two runs could change it at once.
+/// Reads `clusters`. An endpoint may belong to only one cluster. Only a look can tell that two names mean one
+/// etcd; `quorate check` takes it.
 final class ClustersSection {
     private static final List<String> KEYS =
             List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id", "managed-by");

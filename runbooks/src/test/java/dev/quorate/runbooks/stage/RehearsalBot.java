@@ -80,12 +80,16 @@ public final class RehearsalBot implements AutoCloseable {
         engine = open();
     }
 
+    public Engine.Watched watched() {
+        return new Engine.Watched(inventory(), interceptor, interceptor);
+    }
+
     private Engine open() {
         var on = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
         var destructive = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var disaster = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
         var made = new Engine(new Engine.Parts(
-                entries.apply(new Engine.Watched(inventory(), interceptor, interceptor)),
+                entries.apply(watched()),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, on, Risk.DESTRUCTIVE, destructive, Risk.DISASTER, disaster)),
                 new Roster(Map.of(

@@ -1,0 +1,157 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Whether two entries of the configuration are one etcd. Clusters that were made from one template share their
+/// cluster id, their member ids and their advertised URLs, so none of these proves it. Pure.
+public sealed interface Overlap {
+    /// `why` is one clause.
+    record Same(String why) implements Overlap {}
+
+    record Apart() implements Overlap {}
+
+    /// Nothing that can be seen tells them apart, and nothing proves that they are one.
+    record Unsure() implements Overlap {}
+
+    /// A look at an entry. `sockets` are its configured endpoints with each of their IP addresses.
+    record Entry(ClusterState seen, Set<Url> sockets) {
+        public Entry {
+            sockets = Set.copyOf(sockets);
+        }
+
+        /// What two entries must have in common for a comparison to be worth its looks.
+        public Set<String> marks() {
+            return Stream.of(
+                            ids(seen).stream().map(ClusterId::hex),
+                            reached(seen).map(host -> host.facts().bootId()),
+                            sockets.stream().map(Url::toString))
+                    .flatMap(marks -> marks)
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    /// The three looks were taken in this order; `again` is at the first entry.
+    static Overlap of(Entry one, Entry other, ClusterState again) {
+        if (areDisjoint(answering(one.seen()), answering(other.seen()))) {
+            return new Apart();
+        }
+        return sharedEtcd(one.seen(), other.seen())
+                .or(() -> hasTwins(one.seen(), other.seen()) ? Optional.of(new Apart()) : Optional.empty())
+                .or(() -> one.sockets().stream()
+                        .filter(other.sockets()::contains)
+                        .sorted()
+                        .findFirst()
+                        .map(socket -> new Same("both have the endpoint " + socket)))
+                .orElseGet(() -> shareNoId(one.seen(), other.seen()) || diverge(one.seen(), other.seen(), again)
+                        ? new Apart()
+                        : new Unsure());
+    }
+
+    private static Optional<Overlap> sharedEtcd(ClusterState one, ClusterState other) {
+        return reached(one)
+                .filter(host -> serves(one, host))
+                .flatMap(host -> reached(other)
+                        .filter(its -> serves(other, its) && isOneEtcd(host, its))
+                        .<Overlap>map(_ -> new Same("both have the etcd on " + host.address())))
+                .findFirst();
+    }
+
+    /// Leaves out an empty spare, and the etcd of another cluster that a look found in place of this one's.
+    private static boolean serves(ClusterState seen, HostView.Reached host) {
+        var ports = host.unit().map(UnitUrls::clientPorts).orElseGet(TreeSet::new);
+        var endpoints = seen.endpoints().stream()
+                .map(EndpointView::endpoint)
+                .filter(url -> url.address().equals(host.address()))
+                .toList();
+        return endpoints.isEmpty()
+                ? log(host).isPresent()
+                : ports.isEmpty() || endpoints.stream().anyMatch(url -> ports.contains(url.port()));
+    }
+
+    /// Two etcds on one machine differ in their unit or their data directory. A masked unit shows no directory.
+    private static boolean isOneEtcd(HostView.Reached one, HostView.Reached other) {
+        return isOneMachine(one, other)
+                && one.unit().isPresent()
+                && one.unit().map(HostView.UnitFacts::name).equals(other.unit().map(HostView.UnitFacts::name))
+                && (data(one).isEmpty() || data(other).isEmpty() || data(one).equals(data(other)));
+    }
+
+    /// Whether two different machines go by one name, or hold the log of one member.
+    private static boolean hasTwins(ClusterState one, ClusterState other) {
+        return reached(one)
+                .anyMatch(host -> reached(other)
+                        .filter(its -> !isOneMachine(host, its))
+                        .anyMatch(its -> host.address().equals(its.address())
+                                || (log(host).isPresent() && log(host).equals(log(its)))));
+    }
+
+    /// One cluster has one leader in a term, and its revision, which is read linearizably, never goes back.
+    private static boolean diverge(ClusterState first, ClusterState between, ClusterState last) {
+        return first.health() instanceof ClusterHealth.Clear before
+                && between.health() instanceof ClusterHealth.Clear other
+                && last.health() instanceof ClusterHealth.Clear after
+                && (other.revision() < before.revision()
+                        || other.revision() > after.revision()
+                        || (!leadership(before).equals(leadership(other))
+                                && leadership(before).equals(leadership(after))
+                                && !before.leader().equals(MemberId.NOBODY)
+                                && !other.leader().equals(MemberId.NOBODY)));
+    }
+
+    private static List<Object> leadership(ClusterHealth.Clear health) {
+        return List.of(health.term(), health.leader());
+    }
+
+    private static boolean isOneMachine(HostView.Reached one, HostView.Reached other) {
+        return Machine.of(one.facts()).equals(Machine.of(other.facts()));
+    }
+
+    /// Hosts that have lost all their data show no id. That is an answer too, if the others' hosts were seen.
+    private static boolean shareNoId(ClusterState one, ClusterState other) {
+        return areDisjoint(ids(one), ids(other))
+                || (Collections.disjoint(ids(one), ids(other))
+                        && reached(one).findAny().isPresent()
+                        && reached(other).findAny().isPresent());
+    }
+
+    private static boolean areDisjoint(Set<ClusterId> one, Set<ClusterId> other) {
+        return !one.isEmpty() && !other.isEmpty() && Collections.disjoint(one, other);
+    }
+
+    private static Set<ClusterId> answering(ClusterState seen) {
+        return seen.answered().stream().map(view -> view.status().clusterId()).collect(Collectors.toSet());
+    }
+
+    private static Set<ClusterId> ids(ClusterState seen) {
+        return Stream.concat(
+                        answering(seen).stream(),
+                        reached(seen).flatMap(host -> log(host).stream()).map(HostView.WalIdentity::cluster))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<HostView.Reached> reached(ClusterState seen) {
+        return seen.hosts().stream().filter(HostView.Reached.class::isInstance).map(HostView.Reached.class::cast);
+    }
+
+    private static Optional<String> data(HostView.Reached host) {
+        return host.facts().data().map(HostView.DataDirectory::path);
+    }
+
+    private static Optional<HostView.WalIdentity> log(HostView.Reached host) {
+        return host.facts().data().flatMap(HostView.DataDirectory::wal);
+    }
+}
