@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
-/// The store that a bot of version 0.1.0 left, and a current bot that resumes it with the same configuration.
+/// The store that a bot of a released version left, and a current bot that resumes it with the same configuration.
 final class ReleasedStore {
     private static final Instant SOON_AFTER = Instant.parse("2026-11-22T02:15:00Z");
     private static final List<String> CLUSTERS = List.of("prod-eu", "prod-us", "prod-ap");
@@ -50,10 +50,15 @@ final class ReleasedStore {
 
     /// Recovers on the clusters as the old bot left them, a minute after it was killed.
     static Engine served(Path folder, Store store) throws IOException {
+        return served("released-store", folder, store);
+    }
+
+    /// `release` is the folder among the resources.
+    static Engine served(String release, Path folder, Store store) throws IOException {
         var clock = new SettableClock(SOON_AFTER);
         var watched = new ArrayList<Engine.Watched>();
         for (var name : CLUSTERS) {
-            watched.add(watched(folder, name, clock));
+            watched.add(watched(release, folder, name, clock));
         }
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var policy = new Policy(Map.of(Risk.CHANGING, two, Risk.DESTRUCTIVE, two, Risk.DISASTER, two));
@@ -63,8 +68,8 @@ final class ReleasedStore {
         return engine;
     }
 
-    private static Engine.Watched watched(Path folder, String name, Clock clock) throws IOException {
-        var world = Files.write(folder.resolve(name + ".txt"), bytes(name + ".txt"));
+    private static Engine.Watched watched(String release, Path folder, String name, Clock clock) throws IOException {
+        var world = Files.write(folder.resolve(name + ".txt"), bytes(release, name + ".txt"));
         var cluster = SimulatedCluster.keptIn(world, new ClusterName(name), new SimulatedCluster.Size(3, 0, 0), clock);
         var slack = "slack:C0" + name.toUpperCase(Locale.ROOT).replace("-", "");
         return new Engine.Watched(cluster.inventory(List.of("console:" + name, slack)), cluster, cluster);

@@ -103,7 +103,7 @@ final class ReleasedStoreTest {
     }
 
     /// A clock whose `pause` never returns; the lease is longer than this test.
-    private record WithoutPauses() implements Clock {
+    record WithoutPauses() implements Clock {
         @Override
         public Instant now() {
             return Instant.now();

@@ -1,0 +1,119 @@
+package dev.quorate.deploy.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.engine.Lineages;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.Outbox;
+import dev.quorate.core.port.People.Account;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunState;
+import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.postgres.PostgresServer;
+import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.journal.SqlJournal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Stores as commit 59d85aa2 wrote them. prod-eu was restored, and its bot was killed in the middle of a later
+/// replacement; prod-us is in the middle of a restore; a plan for prod-ap waits with one vote of two.
+@Tag("slow")
+final class ReleasedRestoresTest {
+    private static final String RELEASE = "released-store-59d85aa2";
+    private static final Duration LONG = Duration.ofSeconds(60);
+
+    /// The id of each of the three clusters before any restore.
+    private static final ClusterId FIRST = new ClusterId(0x181c969f82c4656L);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void a_signed_sqlite_file_opens_whole_and_its_runs_go_on() throws Exception {
+        var file = Files.write(folder.resolve("quorate.db"), ReleasedStore.bytes(RELEASE, "quorate.db.gz"));
+        var key = Files.write(folder.resolve("quorate.db.key"), ReleasedStore.bytes(RELEASE, "signing.txt"));
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+
+        try (var journal = OpenStore.alone(new Store.Sqlite(file)).journal()) {
+            isWholeAndGoesOn(journal);
+        }
+    }
+
+    @Test
+    void a_postgresql_database_opens_whole_and_its_runs_go_on() throws Exception {
+        try (var database = PostgresServer.in(folder)) {
+            database.sql(new String(ReleasedStore.bytes(RELEASE, "quorate.sql.gz"), StandardCharsets.UTF_8));
+            var password = new SecretFile(Files.writeString(folder.resolve("password"), PostgresServer.PASSWORD));
+            var store =
+                    new Store.Postgresql(database.address(), password, Optional.empty(), folder, Duration.ofMinutes(5));
+
+            try (var election = new LeaderElection(store, new ReleasedStoreTest.WithoutPauses());
+                    var journal = election.lead().orElseThrow().journal()) {
+                isWholeAndGoesOn(journal);
+            }
+        }
+    }
+
+    private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
+        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+        assertThat(journal.runs())
+                .map(run -> Progress.of(journal.entries(run)).state())
+                .containsExactly(
+                        RunState.WAITING,
+                        RunState.RUNNING,
+                        RunState.RUNNING,
+                        RunState.DONE,
+                        RunState.DONE,
+                        RunState.DONE);
+        assertThat(journal.outbox().waiting("slack", 0, 1000))
+                .hasSize(163)
+                .extracting(Outbox.OutboxEntry::outgoing)
+                .noneMatch(entry -> entry.notice() instanceof Notice.Broken);
+
+        try (var engine = ReleasedStore.served(RELEASE, folder, journal.store())) {
+            isDone(journal, "prod-eu");
+            isDone(journal, "prod-us");
+            var vote = "approve " + newest(journal, "prod-ap").digest().brief() + " because it is right";
+            engine.handle(new Incoming(new Account("unix", "carol"), new Place("console:prod-ap", "later"), vote));
+            isDone(journal, "prod-ap");
+        }
+
+        knowsBothIds(journal, "prod-eu");
+        knowsBothIds(journal, "prod-us");
+        assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
+    }
+
+    private static void knowsBothIds(SqlJournal journal, String cluster) {
+        var restored = newest(journal, cluster).request().plan().clusterId();
+        var pinned = new Inventory(new ClusterName(cluster), List.of(), List.of(), List.of(), Optional.of(FIRST));
+
+        var lineage = new Lineages(journal).of(pinned);
+
+        assertThat(lineage.had()).containsExactly(FIRST, restored);
+        assertThat(lineage.accepts(restored)).isTrue();
+    }
+
+    private static void isDone(SqlJournal journal, String cluster) {
+        Waiting.until(
+                "the run on " + cluster, LONG, () -> newest(journal, cluster).state() == RunState.DONE);
+    }
+
+    private static Progress newest(SqlJournal journal, String cluster) {
+        return Progress.of(
+                journal.entries(journal.runs(new ClusterName(cluster)).getFirst()));
+    }
+}
