@@ -4,10 +4,13 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -49,6 +52,11 @@ record FencedHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
     @Override
     public Following follow(Address host, String unit, Consumer<String> line) {
         return hosts.follow(host, unit, line);
+    }
+
+    @Override
+    public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return hosts.probe(host, probes, deadline);
     }
 
     @Override

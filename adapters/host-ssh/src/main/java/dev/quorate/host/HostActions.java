@@ -44,11 +44,11 @@ final class HostActions {
         if (fault.isPresent()) {
             return withoutLook(new Outcome.Refused(fault.get() + "; nothing was sent to " + action.host() + "."));
         }
-        var alone = action instanceof Action.CommitLog(var host, var directory)
-                ? new Logs(redaction, walDirectory)
-                        .tail(host, link, directory, deadline)
-                        .map(tail -> tail.commit(directory))
-                : Optional.of(command(action));
+        var alone = action.as(Action.CommitLog.class)
+                .map(commit -> new Logs(redaction, walDirectory)
+                        .tail(commit.host(), link, commit.dataDirectory(), deadline)
+                        .map(tail -> tail.commit(commit.dataDirectory())))
+                .orElseGet(() -> Optional.of(command(action)));
         if (alone.isEmpty()) {
             return withoutLook(new Outcome.NotNow(
                     "The end of the log on " + action.host() + " cannot be read; nothing was changed."));

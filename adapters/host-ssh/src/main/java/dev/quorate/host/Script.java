@@ -3,6 +3,8 @@ package dev.quorate.host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /// All scripts that we run on a host, each in a file next to this class. Their text is constant; anything that varies
 /// between calls is passed as arguments or on stdin.
@@ -21,6 +23,7 @@ enum Script {
     ENABLE("enable", "containers"),
     RECEIVE_SNAPSHOT("receive-snapshot", "on-data"),
     RESTORE_DATA("restore-data", "on-data"),
+    TRY("try", List.of("on-data")),
     LOG_END("log-end"),
     READ_AHEAD("read-ahead"),
     FOLLOW("follow", "containers"),
@@ -41,6 +44,15 @@ enum Script {
     Script(String file, String before) {
         this.file = file;
         this.text = read(before + ".sh") + read(file + ".sh");
+    }
+
+    /// Each of `functions` becomes a shell function that the script may call, `on-data` as `on_data`.
+    Script(String file, List<String> functions) {
+        this.file = file;
+        this.text = functions.stream()
+                        .map(name -> name.replace('-', '_') + "() {\n" + read(name + ".sh") + "}\n")
+                        .collect(Collectors.joining())
+                + read(file + ".sh");
     }
 
     String title() {
@@ -67,7 +79,7 @@ enum Script {
                     ENABLE,
                     RECEIVE_SNAPSHOT,
                     RESTORE_DATA -> true;
-            case LOOK, LOG_END, READ_AHEAD, FOLLOW, READY, AFTER_ACT -> false;
+            case LOOK, TRY, LOG_END, READ_AHEAD, FOLLOW, READY, AFTER_ACT -> false;
         };
     }
 

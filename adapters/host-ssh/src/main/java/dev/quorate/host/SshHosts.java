@@ -4,12 +4,15 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.redaction.Redaction;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -106,6 +109,11 @@ public final class SshHosts implements HostPort, AutoCloseable {
         }
     }
 
+    @Override
+    public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return new HostTrial(redaction, look.walDirectory(host)).run(probes, link(host), Deadline.in(deadline));
+    }
+
     /// Closes all connections. Commands still running on a host end at their own time limit.
     @Override
     public void close() {
@@ -114,11 +122,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     }
 
     private SshConnection link(Action.OnHost action) {
-        var isLong = action instanceof Action.CopyData
-                || action instanceof Action.BackUpData
-                || action instanceof Action.SendSnapshot
-                || action instanceof Action.RestoreData;
-        return isLong ? linkForData(action.host()) : link(action.host());
+        return action.effects().pace() == Effects.Pace.COPIES_DATA ? linkForData(action.host()) : link(action.host());
     }
 
     private SshConnection link(Address host) {

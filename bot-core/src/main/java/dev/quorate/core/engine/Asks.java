@@ -132,9 +132,14 @@ final class Asks {
                                 asker),
                         new Hashes(queue.cluster(), parts.clock()).before(runbook, remembered)),
                 remembered);
-        return planned instanceof Plan plan && !wanted.preview()
-                ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
+        var tried = planned instanceof Plan plan
+                ? new Trials(queue.cluster().etcd(), queue.cluster().hosts())
+                        .of(plan, 1, seen)
+                        .decide(plan)
                 : planned;
+        return tried instanceof Plan plan && !wanted.preview()
+                ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
+                : tried;
     }
 
     /// One host is enough to identify the distribution for all, including those that are down.

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.port.EtcdCall;
 import java.util.Optional;
 
@@ -49,11 +50,12 @@ record Calls(EtcdCall call, Url via) {
         };
     }
 
-    /// Membership calls go to the leader: its connections decide the verdict, and only it can transfer leadership.
     private static Optional<Url> via(Action.OnCluster action, ClusterState seen, ClusterHealth.Clear health) {
-        return action instanceof Action.SaveSnapshot(var from, _)
-                ? Optional.of(from)
-                : seen.answeringAs(health.leader()).map(view -> view.endpoint());
+        return switch (action.effects().via()) {
+            case Effects.Via.Endpoint(var url) -> Optional.of(url);
+            case Effects.Via.Leader _ -> seen.answeringAs(health.leader()).map(view -> view.endpoint());
+            case Effects.Via.Host _, Effects.Via.Nowhere _ -> Optional.empty();
+        };
     }
 
     private static Optional<MemberId> id(Url url, ClusterHealth.Clear health) {

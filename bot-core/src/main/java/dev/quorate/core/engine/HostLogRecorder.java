@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Spool;
@@ -15,7 +16,7 @@ final class HostLogRecorder implements AutoCloseable {
     private final Ledger ledger;
     private final Spool spool;
     private Optional<HostLogBatches> listening = Optional.empty();
-    private Optional<Action.Starts> followed = Optional.empty();
+    private Optional<Address> followed = Optional.empty();
     private PublishErrors errors = new PublishErrors();
 
     HostLogRecorder(RunId run, HostPort hosts, Ledger ledger, Spool spool) {
@@ -27,10 +28,12 @@ final class HostLogRecorder implements AutoCloseable {
 
     /// Starts listening if the action starts a unit; at most once per step.
     void listen(Mark mark, Action action) {
-        if (!mark.isBack() && action instanceof Action.Starts start && listening.isEmpty()) {
-            followed = Optional.of(start);
+        var effects = action.effects();
+        if (!mark.isBack() && effects.starts().isPresent() && listening.isEmpty()) {
+            followed = effects.host();
             errors = new PublishErrors();
-            listening = Optional.of(new HostLogBatches(hosts, start.host(), start.unit(), () -> spool.begin(run)));
+            listening = Optional.of(new HostLogBatches(
+                    hosts, followed.orElseThrow(), effects.starts().get().unit(), () -> spool.begin(run)));
         }
     }
 
@@ -39,7 +42,7 @@ final class HostLogRecorder implements AutoCloseable {
     }
 
     private void record(Mark mark, HostLogBatches.Taken taken) {
-        var host = followed.orElseThrow().host();
+        var host = followed.orElseThrow();
         if (!taken.lines().isEmpty()) {
             ledger.append(run, new RunEvent.Heard(mark, host, errors.explained(taken.lines())));
         }

@@ -122,8 +122,9 @@ final class Looks {
     /// Notes that we are about to execute these actions.
     void willAct(List<Action> actions) {
         outdated = true;
-        hostTouched = hostTouched || actions.stream().anyMatch(Action.OnHost.class::isInstance);
-        quiet = actions.stream().allMatch(Looks::movesNoProcess);
+        hostTouched = hostTouched
+                || actions.stream().anyMatch(action -> action.effects().host().isPresent());
+        quiet = actions.stream().allMatch(action -> action.effects().touchesOnlyFiles());
         seenAfter = Optional.empty();
     }
 
@@ -135,7 +136,9 @@ final class Looks {
     /// Called while the proof is missing. A host action is checked on the host, but a start at the member's
     /// endpoint.
     void visitAgain(Action action) {
-        hostTouched = hostTouched || (action instanceof Action.OnHost && !(action instanceof Action.Starts));
+        hostTouched = hostTouched
+                || (action.effects().host().isPresent()
+                        && action.effects().starts().isEmpty());
     }
 
     private ClusterState again(HostFocus host, ClusterState known) throws InterruptedException {
@@ -165,19 +168,6 @@ final class Looks {
         var seen = observer.look(plan.focus());
         seen.hosts().forEach(host -> visited.put(host.address(), clock.elapsed()));
         return kept(seen, true);
-    }
-
-    /// Checks whether the action only writes files or makes systemd read them.
-    private static boolean movesNoProcess(Action action) {
-        return action instanceof Action.WriteDropIn
-                || action instanceof Action.RemoveDropIn
-                || action instanceof Action.WriteSettings
-                || action instanceof Action.RemoveSettings
-                || action instanceof Action.Reload
-                || action instanceof Action.UnmaskAndReload
-                || action instanceof Action.BackUpData
-                || action instanceof Action.SetAside
-                || action instanceof Action.PutBack;
     }
 
     private boolean isYoung() {

@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -15,7 +15,8 @@ record SnapshotSpace(Disk disk) {
     /// Returns the plan, or a refusal if the snapshot would leave the record less than half the space that a run needs
     /// to start.
     Planned checked(Plan plan, ClusterState seen) {
-        var saves = plan.steps().stream().anyMatch(step -> step.action() instanceof Action.SaveSnapshot);
+        var saves =
+                plan.steps().stream().anyMatch(step -> step.effects().needs().contains(new Need.OwnDisk()));
         return saves ? fitting(plan, databaseBytes(seen)) : plan;
     }
 

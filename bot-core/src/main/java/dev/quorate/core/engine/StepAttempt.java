@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -53,11 +54,16 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Checks whether this undo restarts a stopped member, which needs a look at that member's data.
     boolean startsAgain() {
-        return mark.isBack() && actions().stream().anyMatch(Action.UnmaskAndStart.class::isInstance);
+        return mark.isBack()
+                && actions().stream().anyMatch(action -> action.effects().resumes());
     }
 
     Action action() {
         return actions().getFirst();
+    }
+
+    private Effects effects() {
+        return action().effects();
     }
 
     /// Whether it is done. A proof counts only from the cluster that was approved.
@@ -73,8 +79,9 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Returns the guards' objection, without a final period.
     Optional<String> objection(ClusterState seen) {
-        if (action() instanceof Action.UnmaskAndStart(var host, _) && isEmpty(seen, host)) {
-            return Optional.of("etcd on " + host + " has no log to start with");
+        var empty = effects().host().filter(host -> effects().resumes() && isEmpty(seen, host));
+        if (empty.isPresent()) {
+            return Optional.of("etcd on " + empty.get() + " has no log to start with");
         }
         if (isBeyondGuarding() || givesBack()) {
             return Optional.empty();
@@ -93,15 +100,15 @@ record StepAttempt(Plan plan, Mark mark) {
     /// These steps have their own preconditions.
     private boolean isBeyondGuarding() {
         return step().risk() == Risk.DISASTER
-                && (action() instanceof Action.OnHost || action() instanceof Action.AddVoter);
+                && (effects().host().isPresent() || effects().quorum() instanceof Change.AddVoter);
     }
 
     /// An undo restores a host even without a quorum, because its voter may be the missing one.
     private boolean givesBack() {
         return mark.isBack()
-                && action() instanceof Action.OnHost
-                && !(action() instanceof Action.Fence)
-                && action().change() instanceof Change.Free;
+                && effects().host().isPresent()
+                && !effects().stops()
+                && effects().quorum() instanceof Change.Free;
     }
 
     /// Checks whether the host lacks the data that an earlier step of the way back should have put there.
@@ -129,7 +136,8 @@ record StepAttempt(Plan plan, Mark mark) {
 
     private Optional<Url> promoted() {
         return plan.steps().stream()
-                .flatMap(step -> step.action() instanceof Action.Promote(var url) ? Stream.of(url) : Stream.empty())
+                .flatMap(step ->
+                        step.effects().quorum() instanceof Change.Promote(var url) ? Stream.of(url) : Stream.empty())
                 .findFirst();
     }
 
@@ -139,7 +147,7 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Returns how long looks must show that the action has not happened before it counts as not done.
     Duration barrier(ClusterState seen) {
-        return action() instanceof Action.OnHost
+        return effects().host().isPresent()
                 ? HOST_BARRIER
                 : ElectionTimeout.on(seen.hosts()).forLateCall();
     }
@@ -147,18 +155,21 @@ record StepAttempt(Plan plan, Mark mark) {
     /// Checks whether this look could show that the action has not happened. A call to etcd needs a clear
     /// ClusterHealth; a command on a host needs a view of that host.
     boolean canBeSeen(ClusterState seen) {
-        return action() instanceof Action.OnHost onHost
-                ? seen.facts(onHost.host()).isPresent()
-                : seen.health() instanceof ClusterHealth.Clear;
+        return effects()
+                .host()
+                .map(host -> seen.facts(host).isPresent())
+                .orElseGet(() -> seen.health() instanceof ClusterHealth.Clear);
     }
 
     /// Reports that the unit was started, although the proof is still missing: a started unit does not mean that its
     /// member answers. A unit in a crash loop counts as started.
     Optional<String> started(ClusterState seen) {
-        return action() instanceof Action.Starts start
-                ? seen.unit(start.host())
+        return effects()
+                .starts()
+                .flatMap(start -> effects()
+                        .host()
+                        .flatMap(seen::unit)
                         .filter(unit -> unit.name().equals(start.unit()) && (unit.mainPid() > 0 || unit.crashLoops()))
-                        .map(_ -> start.unit() + " was started")
-                : Optional.empty();
+                        .map(_ -> start.unit() + " was started"));
     }
 }

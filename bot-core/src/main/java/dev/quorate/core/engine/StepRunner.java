@@ -49,6 +49,7 @@ final class StepRunner implements AutoCloseable {
     private final BooleanSupplier goingDown;
     private final Looks looks;
     private final ActionExecutor executor;
+    private final TrialGate trials;
     private final HostLogRecorder hostLog;
     /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
     private Optional<Polling> unready = Optional.empty();
@@ -68,6 +69,7 @@ final class StepRunner implements AutoCloseable {
         this.goingDown = goingDown;
         this.looks = new Looks(plan, new Observer(cluster, clock), new DetailedLook(cluster, clock), clock);
         this.executor = new ActionExecutor(cluster);
+        this.trials = new TrialGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
         this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, spool);
     }
 
@@ -100,7 +102,17 @@ final class StepRunner implements AutoCloseable {
                 && attempt.step().before().on(seen) instanceof Verdict.Not(var why, var hopeless)) {
             return (!hopeless && pauseForRetry()) || refused(progress, attempt.mark(), why);
         }
+        if (trials.isDue(attempt.mark())) {
+            return tryNeeds(progress, attempt.mark(), seen);
+        }
         return isHeldBack() || act(attempt, seen);
+    }
+
+    /// A trial takes time, so the run loop begins the step again, with a new look if this one has aged.
+    private boolean tryNeeds(Progress progress, Mark mark, ClusterState seen) throws InterruptedException {
+        var readiness = trials.tryFrom(mark, seen);
+        var why = "the plan could not finish. " + readiness.causes() + " " + readiness.cures();
+        return readiness.isReady() || refused(progress, mark, why.substring(0, why.length() - 1));
     }
 
     /// Pauses so that the run loop retries with a new look at all objections to the step. Returns false once the time
@@ -224,9 +236,9 @@ final class StepRunner implements AutoCloseable {
         var deadline = Duration.ofSeconds(attempt.step().waitSeconds());
         hostLog.listen(mark, attempt.action());
         unready = Optional.empty();
-        var extent = attempt.action() instanceof Action.SetAside aside
-                ? SetAsideText.note(looks.atData(seen), aside.host())
-                : Optional.<String>empty();
+        var extent = attempt.action()
+                .as(Action.SetAside.class)
+                .flatMap(aside -> SetAsideText.note(looks.atData(seen), aside.host()));
         if (!ledger.begin(run, new RunEvent.Intended(mark))) {
             return true;
         }

@@ -3,7 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -34,15 +34,11 @@ final class StepTimeout {
     /// `seen` is the look from the start of the wait; `tell` receives progress reports.
     StepTimeout(Step step, ClusterState seen, Clock clock, Consumer<String> tell) {
         this.tell = tell;
-        joiner = step.action() instanceof Action.Start start ? Optional.of(start.host()) : Optional.empty();
+        joiner = step.effects().host().filter(_ -> step.effects().pace() == Effects.Pace.RECEIVES_DATA);
         total = databaseBytes(seen);
-        time = Duration.ofSeconds(step.waitSeconds() + (starts(step) ? total / BYTES_A_SECOND : 0));
+        time = Duration.ofSeconds(step.waitSeconds() + (step.effects().pace().loads() ? total / BYTES_A_SECOND : 0));
         wait = new Polling(clock, time);
         report = new TransferReport(clock);
-    }
-
-    private static boolean starts(Step step) {
-        return step.action() instanceof Action.Starts || step.action() instanceof Action.UnmaskAndStart;
     }
 
     /// Returns the database size that members report or, if none answers, that of the largest data on a host.

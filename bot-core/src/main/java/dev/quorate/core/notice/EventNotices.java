@@ -5,7 +5,7 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Mark;
@@ -97,7 +97,7 @@ public final class EventNotices {
 
     private static boolean isSaving(Progress now) {
         return now.phase() == Progress.Phase.INTENDED
-                && now.request().plan().step(now.mark().step()).action() instanceof Action.SaveSnapshot;
+                && now.request().plan().step(now.mark().step()).effects().pace() == Effects.Pace.DOWNLOADS_DATA;
     }
 
     /// Before the first change, one person's command may not be enough to continue.

@@ -64,8 +64,8 @@ public record PostMortem(Progress run) {
     private String snapshots() {
         return run.request().plan().steps().stream()
                 .limit(run.verified())
-                .map(step ->
-                        step.action() instanceof Action.SaveSnapshot(_, var file) ? " Snapshot: " + file + "." : "")
+                .flatMap(step -> step.action().as(Action.SaveSnapshot.class).stream())
+                .map(saved -> " Snapshot: " + saved.fileName() + ".")
                 .collect(Collectors.joining());
     }
 

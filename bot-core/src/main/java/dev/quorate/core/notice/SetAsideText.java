@@ -47,15 +47,17 @@ public final class SetAsideText {
         }
         var text = new StringBuilder();
         for (var number : proven) {
-            if (plan.step(number).action() instanceof Action.SetAside(var host, var directory, var suffix)
-                    && (extents.containsKey(number) || plan.fingerprint().hasLogOn(host))) {
-                text.append(" The old data of %s stays in %s/member.%s; %s."
-                        .formatted(
-                                host,
-                                directory,
-                                suffix,
-                                extents.getOrDefault(number, "I could not tell how far it goes")));
-            }
+            plan.step(number)
+                    .action()
+                    .as(Action.SetAside.class)
+                    .filter(aside ->
+                            extents.containsKey(number) || plan.fingerprint().hasLogOn(aside.host()))
+                    .ifPresent(aside -> text.append(" The old data of %s stays in %s/member.%s; %s."
+                            .formatted(
+                                    aside.host(),
+                                    aside.dataDirectory(),
+                                    aside.suffix(),
+                                    extents.getOrDefault(number, "I could not tell how far it goes"))));
         }
         return text.toString();
     }

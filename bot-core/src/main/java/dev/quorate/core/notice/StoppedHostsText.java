@@ -2,8 +2,10 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Mask;
@@ -118,9 +120,8 @@ final class StoppedHostsText {
     /// Returns the command that sets the data aside, with the suffix that the plan would have used.
     private String setAside(HostFocus host) {
         return host.moveAside(onHost(host.address())
-                .flatMap(step -> step.action() instanceof Action.SetAside(_, _, var suffix)
-                        ? Stream.of(suffix)
-                        : Stream.empty())
+                .flatMap(step -> step.action().as(Action.SetAside.class).stream())
+                .map(Action.SetAside::suffix)
                 .findFirst()
                 .orElse("old"));
     }
@@ -136,18 +137,20 @@ final class StoppedHostsText {
                                 computed.fileSettings().getOrDefault("initial-cluster", "")),
                         computed.arguments().stream()
                                 .filter(word -> word.matches("--(initial-cluster|env=ETCD_INITIAL_CLUSTER)=.*"))))
-                .filter(list -> onHost(host)
-                        .anyMatch(step -> step.action() instanceof Action.Start(_, _, var url)
-                                && list.endsWith("=" + url)))
+                .filter(list -> startedAt(host).anyMatch(url -> list.endsWith("=" + url)))
                 .map(list -> list.substring(list.lastIndexOf(',') + 1))
                 .map(seat -> seat.substring(0, seat.indexOf('=')))
                 .findFirst();
     }
 
     private Stream<Step> onHost(Address host) {
-        return plan.steps().stream()
-                .filter(step -> step.action() instanceof Action.OnHost action
-                        && action.host().equals(host));
+        return plan.steps().stream().filter(step -> step.effects().host().equals(Optional.of(host)));
+    }
+
+    private Stream<Url> startedAt(Address host) {
+        return onHost(host)
+                .flatMap(step ->
+                        step.effects().quorum() instanceof Change.Start(var url) ? Stream.of(url) : Stream.empty());
     }
 
     /// Decides from the membership changes that were made and not undone.
@@ -162,10 +165,7 @@ final class StoppedHostsText {
     }
 
     private boolean isAt(Arithmetic.Seat seat, Address host) {
-        return seat.peerUrl().address().equals(host)
-                || onHost(host)
-                        .anyMatch(step -> step.action() instanceof Action.Start(_, _, var url)
-                                && seat.peerUrl().equals(url));
+        return seat.peerUrl().address().equals(host) || startedAt(host).anyMatch(seat.peerUrl()::equals);
     }
 
     private boolean isWithoutQuorum() {

@@ -1,10 +1,10 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
@@ -50,7 +50,7 @@ public final class Summary {
 
     /// Repeats the card's warning about what this run leaves behind for the next upgrade.
     private static String upgrade(Plan plan) {
-        return plan.steps().stream().anyMatch(step -> step.action() instanceof Action.Promote)
+        return plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.Promote)
                 ? Version.parse(plan.versions())
                         .filter(VersionEffect.PROMOTION_NOT_SAVED::in)
                         .map(_ -> " Before an upgrade to 3.6 ask `check upgrade 3.6`: the databases still have the new"
@@ -79,7 +79,8 @@ public final class Summary {
 
     private static Optional<MemberId> removed(Progress progress) {
         return progress.request().plan().steps().stream()
-                .flatMap(step -> step.action() instanceof Action.RemoveMember(var id) ? Stream.of(id) : Stream.empty())
+                .flatMap(step ->
+                        step.effects().quorum() instanceof Change.RemoveMember(var id) ? Stream.of(id) : Stream.empty())
                 .findFirst();
     }
 

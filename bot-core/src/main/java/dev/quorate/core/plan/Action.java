@@ -1,87 +1,142 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Effects.Fact;
+import dev.quorate.core.plan.Effects.Lifecycle;
+import dev.quorate.core.plan.Effects.Pace;
+import dev.quorate.core.plan.Effects.Via;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// What a step does, as a value. Every parameter is fixed when the plan is made. Only the id of a member that the plan
 /// adds is looked up later, by its peer URL.
 public sealed interface Action {
+    /// Declares what the action does and what it needs. There is no default, so that no action can leave it out.
+    Effects effects();
+
     /// Returns the action's effect on the quorum.
     default Change change() {
-        return new Change.None();
+        return effects().quorum();
     }
 
     /// Returns the peer URL of the member that the action adds, if any.
     default Optional<Url> adds() {
-        return Optional.empty();
+        return effects().explains().stream()
+                .flatMap(fact -> fact instanceof Fact.MemberAt(var url) ? Stream.of(url) : Stream.empty())
+                .findFirst();
+    }
+
+    /// Returns this action if it is of that kind, for whoever needs its parameters. What it does is in its effects.
+    default <T extends Action> Optional<T> as(Class<T> kind) {
+        return kind.isInstance(this) ? Optional.of(kind.cast(this)) : Optional.empty();
     }
 
     /// Changes nothing: the step consists only of its check.
-    record Look() implements Action {}
+    record Look() implements Action {
+        @Override
+        public Effects effects() {
+            return new Effects(
+                    new Change.None(), new Via.Nowhere(), Pace.PROMPT, new Lifecycle.Untouched(), Set.of(), List.of());
+        }
+    }
 
     /// A call to etcd's API.
     sealed interface OnCluster extends Action {}
 
     /// Stream a backup from one member into the bot's own state directory and verify its checksum.
-    record SaveSnapshot(Url endpoint, String fileName) implements OnCluster {}
+    record SaveSnapshot(Url endpoint, String fileName) implements OnCluster {
+        @Override
+        public Effects effects() {
+            return new Effects(
+                    new Change.None(),
+                    new Via.Endpoint(endpoint),
+                    Pace.DOWNLOADS_DATA,
+                    new Lifecycle.Untouched(),
+                    Set.of(),
+                    List.of(new Need.Administration(), new Need.OwnDisk()));
+        }
+    }
 
     record MoveLeader(MemberId from, MemberId to) implements OnCluster {
         @Override
-        public Change change() {
-            return new Change.MoveLeader(from, to);
+        public Effects effects() {
+            return Effects.ofCall(new Change.MoveLeader(from, to), Set.of(), new Need.Administration());
         }
     }
 
     record RemoveMember(MemberId member) implements OnCluster {
         @Override
-        public Change change() {
-            return new Change.RemoveMember(member);
+        public Effects effects() {
+            return Effects.ofCall(
+                    new Change.RemoveMember(member),
+                    Set.of(new Fact.Member(member), new Fact.Exit(member)),
+                    new Need.Administration());
         }
     }
 
     record AddLearner(Url peerUrl) implements OnCluster {
         @Override
-        public Change change() {
-            return new Change.AddLearner(peerUrl);
-        }
-
-        @Override
-        public Optional<Url> adds() {
-            return Optional.of(peerUrl);
+        public Effects effects() {
+            return Effects.ofCall(
+                    new Change.AddLearner(peerUrl),
+                    Set.of(new Fact.MemberAt(peerUrl)),
+                    new Need.Administration(),
+                    new Need.Newcomer(peerUrl),
+                    new Need.NoAlarm(Alarm.Kind.CORRUPT));
         }
     }
 
     /// For versions without learners.
     record AddVoter(Url peerUrl) implements OnCluster {
         @Override
-        public Change change() {
-            return new Change.AddVoter(peerUrl);
-        }
-
-        @Override
-        public Optional<Url> adds() {
-            return Optional.of(peerUrl);
+        public Effects effects() {
+            return Effects.ofCall(
+                    new Change.AddVoter(peerUrl),
+                    Set.of(new Fact.MemberAt(peerUrl)),
+                    new Need.Administration(),
+                    new Need.Newcomer(peerUrl),
+                    new Need.NoAlarm(Alarm.Kind.CORRUPT));
         }
     }
 
     record Promote(Url peerUrl) implements OnCluster {
         @Override
-        public Change change() {
-            return new Change.Promote(peerUrl);
+        public Effects effects() {
+            return Effects.ofCall(
+                    new Change.Promote(peerUrl), Set.of(new Fact.Promotion(peerUrl)), new Need.Administration());
         }
     }
 
     /// Undoes an add, using the id currently listed for the peer URL. Never removes a pre-existing member.
-    record RemoveAdded(Url peerUrl) implements OnCluster {}
+    record RemoveAdded(Url peerUrl) implements OnCluster {
+        @Override
+        public Effects effects() {
+            return Effects.ofCall(new Change.None(), Set.of(), new Need.Administration());
+        }
+    }
 
     /// Give the member this one peer URL. Never use it on a learner: some versions would make it a voter.
-    record UpdatePeerUrl(MemberId member, Url peerUrl) implements OnCluster {}
+    record UpdatePeerUrl(MemberId member, Url peerUrl) implements OnCluster {
+        @Override
+        public Effects effects() {
+            return Effects.ofCall(new Change.None(), Set.of(new Fact.Member(member)), new Need.Administration());
+        }
+    }
 
     /// Clear every CORRUPT alarm: etcd refuses all writes while there is one.
-    record DisarmCorrupt() implements OnCluster {}
+    record DisarmCorrupt() implements OnCluster {
+        @Override
+        public Effects effects() {
+            return Effects.ofCall(
+                    new Change.None(), Set.of(new Fact.Alarms(Alarm.Kind.CORRUPT)), new Need.Administration());
+        }
+    }
 
     /// A command on a host, over SSH.
     sealed interface OnHost extends Action {
@@ -90,60 +145,148 @@ public sealed interface Action {
 
     /// Mask the unit until the next boot and stop it: neither a restart policy nor a person starts it by
     /// accident.
-    record Fence(Address host, String unit) implements OnHost {}
+    record Fence(Address host, String unit) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFence(host, new Change.None());
+        }
+    }
 
     /// Mask and stop the unit of a member that is still voting, so that another member leads.
     record StopMember(Address host, String unit, MemberId member) implements OnHost {
         @Override
-        public Change change() {
-            return new Change.Stop(member);
+        public Effects effects() {
+            return Effects.ofFence(host, new Change.Stop(member))
+                    .explaining(new Fact.Host(host), new Fact.Member(member));
         }
     }
 
     /// Undoes a fence.
-    record UnmaskAndStart(Address host, String unit) implements OnHost {}
+    record UnmaskAndStart(Address host, String unit) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofUnit(
+                    host, new Change.None(), Pace.LOADS_DATA, new Lifecycle.Resumed(), new Probe.Reload(host));
+        }
+    }
 
     /// Rename `member` (and `proxy`) in the data directory to a sibling name. Nothing is deleted.
-    record SetAside(Address host, String dataDirectory, String suffix) implements OnHost {}
+    record SetAside(Address host, String dataDirectory, String suffix) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT, new Probe.MovableData(host, dataDirectory));
+        }
+    }
 
     /// Undoes SetAside: renames the data back, unless something else has taken its place.
-    record PutBack(Address host, String dataDirectory, String suffix) implements OnHost {}
+    record PutBack(Address host, String dataDirectory, String suffix) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT, new Probe.MovableData(host, dataDirectory));
+        }
+    }
 
     /// Write the drop-in atomically, root:root 0644.
-    record WriteDropIn(Address host, String unit, String path, String content) implements OnHost {}
+    record WriteDropIn(Address host, String unit, String path, String content) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT, new Probe.Directory(host, Effects.folderOf(path)));
+        }
+    }
 
-    record RemoveDropIn(Address host, String unit, String path) implements OnHost {}
+    record RemoveDropIn(Address host, String unit, String path) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT);
+        }
+    }
 
     /// Atomically write our settings file in /run/quorate, which a drop-in names, with mode 0600 for `owner`.
-    record WriteSettings(Address host, String path, String owner, String content) implements OnHost {}
+    record WriteSettings(Address host, String path, String owner, String content) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(
+                    host,
+                    Pace.PROMPT,
+                    new Probe.RootsDirectory(host, Effects.folderOf(path)),
+                    new Probe.User(host, owner));
+        }
+    }
 
-    record RemoveSettings(Address host, String path) implements OnHost {}
+    record RemoveSettings(Address host, String path) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT);
+        }
+    }
 
     /// Keep the unit from starting at boot. A running unit keeps running.
-    record Disable(Address host, String unit) implements OnHost {}
+    record Disable(Address host, String unit) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofBoot(host, unit);
+        }
+    }
 
     /// Undoes Disable: the unit starts at boot again.
-    record Enable(Address host, String unit) implements OnHost {}
+    record Enable(Address host, String unit) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofBoot(host, unit);
+        }
+    }
 
     /// Copy `member` in the data directory to a sibling name, with the checksums of its files beside it. The original
     /// is not changed.
-    record CopyData(Address host, String dataDirectory, String suffix) implements OnHost {}
+    record CopyData(Address host, String dataDirectory, String suffix) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(
+                    host, Pace.COPIES_DATA, new Probe.WritableData(host, dataDirectory), new Need.SpaceForCopy(host));
+        }
+    }
 
     /// Mark all entries in the log of a stopped member as committed. Only for a member that continues alone: it is
     /// then the whole quorum, and force-new-cluster would drop unmarked entries.
-    record CommitLog(Address host, String dataDirectory) implements OnHost {}
+    record CommitLog(Address host, String dataDirectory) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT, new Probe.WritableData(host, dataDirectory));
+        }
+    }
 
     /// Run `etcdctl backup` for an etcd 2 member, which may keep running. The backup goes to a sibling of `member`,
     /// with the checksums of its files beside it. It can only start as a one-member cluster.
-    record BackUpData(Address host, String dataDirectory, String suffix) implements OnHost {}
+    record BackUpData(Address host, String dataDirectory, String suffix) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(
+                            host,
+                            Pace.COPIES_DATA,
+                            new Probe.WritableData(host, dataDirectory),
+                            new Probe.BackupTool(host),
+                            new Need.SpaceForCopy(host))
+                    .explaining();
+        }
+    }
 
     /// Unmask the unit and reload systemd. Complaints from PID 1 about the unit count as a refusal, unless the
     /// check after the step finds the exact settings anyway: an old complaint about somebody else's file must not
     /// block it.
-    record UnmaskAndReload(Address host, String unit) implements OnHost {}
+    record UnmaskAndReload(Address host, String unit) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT, new Probe.Reload(host));
+        }
+    }
 
     /// Let systemd read its files again; complaints count as with UnmaskAndReload.
-    record Reload(Address host, String unit) implements OnHost {}
+    record Reload(Address host, String unit) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT, new Probe.Reload(host));
+        }
+    }
 
     /// Ask systemd to start the unit without waiting: with Type=notify and no quorum the wait would never end.
     /// `peerUrl` belongs to the member that will answer from that host.
@@ -155,23 +298,32 @@ public sealed interface Action {
 
     record Start(Address host, String unit, Url peerUrl) implements Starts {
         @Override
-        public Change change() {
-            return new Change.Start(peerUrl);
+        public Effects effects() {
+            return Effects.ofStart(this, new Change.Start(peerUrl), Pace.RECEIVES_DATA);
         }
     }
 
     /// Start the member with force-new-cluster set, which drops all other members from its list.
     record StartAlone(Address host, String unit, Url peerUrl) implements Starts {
         @Override
-        public Change change() {
-            return new Change.StandAlone(peerUrl);
+        public Effects effects() {
+            return Effects.ofStart(this, new Change.StandAlone(peerUrl), Pace.LOADS_DATA);
         }
     }
 
     /// Copy a snapshot from the bot's state directory into the host's data directory under `name`. The file arrives
     /// complete and with this checksum, or not at all.
     record SendSnapshot(Address host, String fileName, String sha256, String dataDirectory, String name)
-            implements OnHost {}
+            implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(
+                    host,
+                    Pace.COPIES_DATA,
+                    new Probe.WritableData(host, dataDirectory),
+                    new Need.SnapshotFile(host, fileName));
+        }
+    }
 
     /// Recreate `member` in the data directory from a snapshot file there, as a member of a new cluster.
     ///
@@ -189,5 +341,16 @@ public sealed interface Action {
             String token,
             Url peerUrl,
             long bump)
-            implements OnHost {}
+            implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(
+                            host,
+                            Pace.COPIES_DATA,
+                            new Probe.User(host, owner),
+                            new Probe.RestoreTool(host, dataDirectory, program, owner),
+                            new Need.Newcomer(peerUrl))
+                    .explaining(new Fact.Host(host), new Fact.Identity());
+        }
+    }
 }

@@ -44,11 +44,10 @@ public record Plan(
 
     /// What is known of the host that the step works on; empty for a step on the cluster.
     public Optional<HostFocus> focusOf(Step step) {
-        return step.action() instanceof Action.OnHost onHost
-                ? focus.stream()
-                        .filter(host -> host.address().equals(onHost.host()))
-                        .findFirst()
-                : Optional.empty();
+        return step.effects()
+                .host()
+                .flatMap(at ->
+                        focus.stream().filter(host -> host.address().equals(at)).findFirst());
     }
 
     /// Returns the etcd generation that the plan is for, or V3 if its version cannot be parsed.
@@ -58,7 +57,12 @@ public record Plan(
 
     /// Whether the plan restores a snapshot into a new cluster. `clusterId` is then the id of the new cluster.
     public boolean makesItAnew() {
-        return steps.stream().anyMatch(step -> step.action() instanceof Action.RestoreData);
+        return steps.stream().anyMatch(step -> step.effects().explains().contains(new Effects.Fact.Identity()));
+    }
+
+    /// Returns the actions of one kind in the order of the steps, for texts that quote their parameters.
+    public <T extends Action> Stream<T> actions(Class<T> kind) {
+        return steps.stream().flatMap(step -> step.action().as(kind).stream());
     }
 
     public Risk risk() {

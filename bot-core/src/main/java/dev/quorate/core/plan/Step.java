@@ -7,6 +7,10 @@ package dev.quorate.core.plan;
 /// - `waitSeconds`: how long `after` may take to hold; for a step that receives data, the longest allowed stall
 public record Step(
         String title, Risk risk, String target, Check before, Action action, Check after, Undo undo, int waitSeconds) {
+    public Effects effects() {
+        return action.effects();
+    }
+
     public boolean pointOfNoReturn() {
         return undo instanceof Undo.Impossible;
     }
@@ -23,11 +27,14 @@ public record Step(
 
     /// Whether the step has to wait for the transfer of a database.
     public boolean getsData() {
-        return action instanceof Action.SaveSnapshot
-                || (action instanceof Action.Start && after instanceof ClusterCheck.Answers);
+        return switch (effects().pace()) {
+            case DOWNLOADS_DATA -> true;
+            case RECEIVES_DATA -> after instanceof ClusterCheck.Answers;
+            case PROMPT, COPIES_DATA, LOADS_DATA -> false;
+        };
     }
 
     public boolean changes() {
-        return !(action instanceof Action.Look);
+        return !(effects().via() instanceof Effects.Via.Nowhere);
     }
 }

@@ -21,10 +21,10 @@ public sealed interface Undo {
         public List<Action> actionsIn(ClusterState seen) {
             return seen.health() instanceof ClusterHealth.Clear health
                     ? actions.stream()
-                            .map(action -> action instanceof Action.UnmaskAndStart(var host, var unit)
-                                            && !new Copies(seen, health).mayStart(host)
-                                    ? new Action.UnmaskAndReload(host, unit)
-                                    : action)
+                            .map(action -> action.as(Action.UnmaskAndStart.class)
+                                    .filter(start -> !new Copies(seen, health).mayStart(start.host()))
+                                    .<Action>map(start -> new Action.UnmaskAndReload(start.host(), start.unit()))
+                                    .orElse(action))
                             .toList()
                     : actions;
         }

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// One cluster's etcd API. Every call goes to exactly one endpoint, on a client of its own, with a deadline;
 /// nothing is retried underneath.
@@ -34,6 +35,12 @@ public interface EtcdPort {
     /// deadline.
     default StoredMembers members(Url endpoint, Duration deadline) {
         return new StoredMembers.Unread("nobody can read its database from here");
+    }
+
+    /// Returns why etcd would not let the bot change its members, as one clause; empty if it would, or if the
+    /// endpoint does not say. Changes nothing, and returns within the deadline.
+    default Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+        return Optional.empty();
     }
 
     /// Makes the call once. An error that does not prove that nothing happened is Unknown.

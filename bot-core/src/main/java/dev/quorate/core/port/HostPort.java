@@ -4,7 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -34,6 +37,12 @@ public interface HostPort {
     /// Has the host read a member's database into its page cache. Changes nothing; a failure only costs time
     /// later.
     default void readAhead(Address host, String dataDirectory, Duration deadline) {}
+
+    /// Tries these needs of the host in one visit, and leaves nothing behind. Never throws because of the host;
+    /// returns within the deadline. A port that cannot try needs returns no results.
+    default Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return Map.of();
+    }
 
     /// Executes the action once, then looks at the host in the same visit. The look is optional: if it is
     /// missing, or the outcome is not Done, the caller takes its own. It may reuse from the previous look what

@@ -1,10 +1,10 @@
 package dev.quorate.core.run;
 
-import dev.quorate.core.cluster.Alarm;
-import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
+import dev.quorate.core.plan.Effects.Fact;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds the changes between two looks that none of our steps explains. Such a change stops a run, because the plan
 /// was approved for a different state. These changes are explained:
@@ -92,14 +93,16 @@ public final class Drift {
         return new Fingerprint(facts);
     }
 
-    /// etcd may raise CORRUPT for more members until the step that disarms it. That alarm is the reason for the plan.
+    /// etcd may raise an alarm for more members until the step that disarms it. That alarm is the reason for the plan.
     private static boolean isDisarmed(Plan plan, int begun, Fingerprint.Difference difference) {
         var steps = difference.is().isEmpty()
                 ? plan.steps().subList(0, begun)
                 : plan.steps().subList(begun, plan.steps().size());
         return difference.kind().equals("alarm")
-                && difference.key().endsWith("/" + Alarm.Kind.CORRUPT)
-                && steps.stream().anyMatch(step -> step.action() instanceof Action.DisarmCorrupt);
+                && steps.stream()
+                        .flatMap(step -> step.effects().explains().stream())
+                        .anyMatch(fact -> fact instanceof Fact.Alarms(var kind)
+                                && difference.key().endsWith("/" + kind));
     }
 
     /// Whether a learner that existed before this plan was promoted by it and is otherwise unchanged.
@@ -107,8 +110,8 @@ public final class Drift {
         return difference.kind().equals("member")
                 && difference.was().endsWith(" learner")
                 && difference.is().equals(difference.was().replace(" learner", " voter"))
-                && plan.steps().subList(0, begun).stream()
-                        .anyMatch(step -> step.action() instanceof Action.Promote(var url)
+                && explained(plan, begun)
+                        .anyMatch(fact -> fact instanceof Fact.Promotion(var url)
                                 && (difference.was().contains(url + "]")
                                         || difference.was().contains(url + ",")));
     }
@@ -120,7 +123,7 @@ public final class Drift {
     /// Once a step has started a member, a cluster that had no quorum may have one again.
     private static boolean mayHaveRegainedQuorum(Plan plan, int begun, Fingerprint baseline) {
         return isLost(baseline)
-                && plan.steps().subList(0, begun).stream().anyMatch(step -> step.action() instanceof Action.Starts);
+                && effects(plan, begun).anyMatch(effects -> effects.starts().isPresent());
     }
 
     /// Adding a voter to a lone voter costs the quorum until the new one has started. Undoing a lone start also leaves
@@ -128,20 +131,20 @@ public final class Drift {
     private static boolean isStalled(Plan plan, int begun, Fingerprint now) {
         return isLost(now)
                 && plan.steps().subList(0, begun).stream()
-                        .anyMatch(step -> step.action() instanceof Action.StartAlone
-                                || (step.risk() == Risk.DISASTER && step.action() instanceof Action.AddVoter));
+                        .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone
+                                || (step.risk() == Risk.DISASTER
+                                        && step.effects().quorum() instanceof Change.AddVoter));
     }
 
     /// A healthy majority that has lost its data is stopped on purpose, so that a member that still has it can carry
     /// on alone.
     private static boolean isGivenUp(Plan plan, int begun, Fingerprint baseline) {
         return !isLost(baseline)
-                && plan.steps().stream().anyMatch(step -> step.action() instanceof Action.StartAlone)
-                && plan.steps().subList(0, begun).stream()
-                        .anyMatch(step -> step.action() instanceof Action.Fence
-                                || (step.action() instanceof Action.Disable(_, var unit)
-                                        && Container.isKubelet(unit)))
-                && plan.steps().subList(0, begun).stream().noneMatch(step -> step.action() instanceof Action.Starts);
+                && plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone)
+                && effects(plan, begun)
+                        .anyMatch(
+                                effects -> effects.stops() || effects.etcd() instanceof Effects.Lifecycle.LeftToKubelet)
+                && effects(plan, begun).noneMatch(effects -> effects.starts().isPresent());
     }
 
     private static boolean isAboutMembers(Fingerprint.Difference difference) {
@@ -166,24 +169,22 @@ public final class Drift {
 
     /// Hex ids of the members that the steps so far remove or add.
     private static Set<String> members(Plan plan, int begun, Fingerprint look) {
-        var ids = new HashSet<String>();
-        for (var number = 1; number <= begun; number++) {
-            switch (plan.step(number).action()) {
-                case Action.RemoveMember(var id) -> ids.add(id.hex());
-                case Action.AddLearner(var url) -> ids.addAll(at(url, look));
-                case Action.AddVoter(var url) -> ids.addAll(at(url, look));
-                case Action.StopMember(_, _, var id) -> ids.add(id.hex());
-                case Action.Look _,
-                        Action.SaveSnapshot _,
-                        Action.MoveLeader _,
-                        Action.Promote _,
-                        Action.DisarmCorrupt _,
-                        Action.RemoveAdded _,
-                        Action.OnHost _ -> {}
-                case Action.UpdatePeerUrl(var id, _) -> ids.add(id.hex());
-            }
-        }
-        return ids;
+        return explained(plan, begun)
+                .flatMap(fact -> switch (fact) {
+                    case Fact.Member(var id) -> Stream.of(id.hex());
+                    case Fact.MemberAt(var url) -> at(url, look).stream();
+                    case Fact.Host _, Fact.Exit _, Fact.Promotion _, Fact.Alarms _, Fact.Identity _ ->
+                        Stream.<String>empty();
+                })
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Stream<Effects> effects(Plan plan, int begun) {
+        return plan.steps().stream().limit(begun).map(Step::effects);
+    }
+
+    private static Stream<Fact> explained(Plan plan, int begun) {
+        return effects(plan, begun).flatMap(effects -> effects.explains().stream());
     }
 
     /// A fact `member/ID -> [URLS] ROLE` tells who is at a peer URL.
@@ -198,10 +199,8 @@ public final class Drift {
 
     /// Returns the hosts of the members removed so far. etcd exits there on its own, before a step stops its unit.
     private static Set<String> leaving(Plan plan, int begun) {
-        var gone = plan.steps().subList(0, begun).stream()
-                .map(Step::action)
-                .filter(Action.RemoveMember.class::isInstance)
-                .map(action -> ((Action.RemoveMember) action).member())
+        var gone = explained(plan, begun)
+                .flatMap(fact -> fact instanceof Fact.Exit(var id) ? Stream.of(id) : Stream.empty())
                 .collect(Collectors.toSet());
         return plan.start().seats().stream()
                 .filter(seat -> gone.contains(seat.id()))
@@ -209,14 +208,10 @@ public final class Drift {
                 .collect(Collectors.toSet());
     }
 
-    /// Returns the hosts touched so far. A backup does not count, because it changes nothing that is compared.
+    /// Returns the hosts touched so far.
     private static Set<String> addresses(Plan plan, int begun) {
-        var hosts = new HashSet<String>();
-        plan.steps().subList(0, begun).forEach(step -> {
-            if (step.action() instanceof Action.OnHost onHost && !(onHost instanceof Action.BackUpData)) {
-                hosts.add(onHost.host().value());
-            }
-        });
-        return hosts;
+        return explained(plan, begun)
+                .flatMap(fact -> fact instanceof Fact.Host(var host) ? Stream.of(host.value()) : Stream.empty())
+                .collect(Collectors.toSet());
     }
 }

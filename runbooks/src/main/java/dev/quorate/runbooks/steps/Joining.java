@@ -41,9 +41,7 @@ public record Joining(
 
     /// Like `toVoter`, for a host whose old member was removed. That member's log is never put back.
     public List<Step> toVoterAgain() {
-        return toVoter().stream()
-                .map(step -> step.action() instanceof Action.SetAside ? step.forGood() : step)
-                .toList();
+        return toVoter(HostSteps.setAside(place, suffix, Risk.CHANGING).forGood());
     }
 
     private boolean learner() {
@@ -53,8 +51,12 @@ public record Joining(
     /// Returns the steps from setting the data aside to becoming a voter. A voter counts toward the quorum once it is
     /// added, so without learners it is added only when nothing but the start is left.
     public List<Step> toVoter() {
+        return toVoter(HostSteps.setAside(place, suffix, Risk.CHANGING));
+    }
+
+    private List<Step> toVoter(Step setAside) {
         var steps = new ArrayList<Step>();
-        steps.add(HostSteps.setAside(place, suffix, Risk.CHANGING));
+        steps.add(setAside);
         if (place.isParked()) {
             steps.add(HostSteps.enable(place));
         }

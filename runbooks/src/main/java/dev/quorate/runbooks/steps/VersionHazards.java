@@ -1,11 +1,11 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -37,7 +37,7 @@ public final class VersionHazards {
 
     /// Returns the card's remarks for running these steps on members of these versions.
     public static List<String> remarks(List<Version> versions, List<Step> steps) {
-        var promotes = steps.stream().anyMatch(step -> step.action() instanceof Action.Promote);
+        var promotes = steps.stream().anyMatch(step -> step.effects().quorum() instanceof Change.Promote);
         return versions.stream()
                 .filter(VersionEffect.PROMOTION_NOT_SAVED::in)
                 .filter(_ -> promotes)
@@ -53,7 +53,7 @@ public final class VersionHazards {
 
     private static boolean removesVoter(ClusterHealth.Clear health, List<Step> steps) {
         return steps.stream()
-                .anyMatch(step -> step.action() instanceof Action.RemoveMember(var id)
+                .anyMatch(step -> step.effects().quorum() instanceof Change.RemoveMember(var id)
                         && health.member(id).filter(Member::voter).isPresent());
     }
 

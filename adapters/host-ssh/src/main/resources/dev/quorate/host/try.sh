@@ -1,0 +1,131 @@
+# try.sh [KIND A B C]...: tries what the steps of a plan need, and writes nothing. Prints a line for each group of four
+# words, in any order: its number, a status and a clause. Status 0: met; 3: not met; 5: cannot be tried; 6: a connection
+# was reset. `on_data DIRECTORY` is on-data.sh.
+PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
+LC_ALL=C; export LC_ALL
+set -u
+cd /
+no() { echo "$1" >&2; exit 3; }
+untried() { echo "$1" >&2; exit 5; }
+# Sets `there` to the directory, or to the nearest one above it that exists.
+nearest() {
+  there=$1
+  until [ -e "${there:-/}" ]; do
+    [ ! -L "$there" ] || no "$there is a link that leads nowhere"
+    there=${there%/*}
+  done
+  there=${there:-/}
+  [ -d "$there" ] || no "$there is not a directory"
+}
+
+try_directory() {
+  nearest "$1"
+  [ -w "$there" ] || no "$there is read-only, also for root"
+}
+
+try_roots() {
+  try_directory "$1"
+  [ -e "$1" ] || return 0
+  [ ! -L "$1" ] && [ -O "$1" ] && [ -z "$(find "$1" -maxdepth 0 -perm /022)" ] || no "others than root can write in $1"
+}
+
+try_space() { # DIRECTORY BYTES
+  nearest "$1"
+  # shellcheck disable=SC2046  # four numbers
+  set -- "$2" $(stat -f -c '%a %S %c %d' -- "$there")
+  [ $# = 5 ] || untried "stat cannot measure $there"
+  [ $(($2 * $3)) -ge "$1" ] || no "the disk of $there has $(($2 * $3 >> 20)) MiB free, and $(($1 >> 20)) MiB are needed"
+  # Some file systems have no fixed number of inodes, and report none.
+  [ "$4" = 0 ] || [ "$5" -ge 32 ] || no "the disk of $there has run out of inodes"
+}
+
+# systemd refuses a reload with less than 16 MiB free there.
+try_reload() { try_space /run/systemd 16777216; }
+
+try_movable() {
+  for folder in "$1/member" "$1/proxy" ${QUORATE_WAL:+"$QUORATE_WAL"}; do
+    try_directory "${folder%/*}"
+    [ -e "$folder" ] && [ ! -L "$folder" ] || continue
+    [ -w "$folder" ] || no "$folder is read-only or immutable, so it cannot be set aside"
+    ! grep -qF " $folder " /proc/self/mounts || no "$folder is a mount point, so it cannot be set aside"
+  done
+}
+
+try_writable() {
+  on_data "$1" >/dev/null
+  try_directory "$1"
+  as_owner test -w "$there" || no "its owner $keeper cannot write in $there"
+}
+
+try_user() { id -- "$1" >/dev/null 2>&1 || no "there is no user $1"; }
+
+# A unit may fetch its files before each start, see other paths than we do, or have more rights than its user.
+lacks() { # UNIT CLAUSE
+  ! systemctl show --value --property=ExecStartPre,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths,SupplementaryGroups,AmbientCapabilities \
+    -- "$1" | grep -qvx '0\?' || untried "$2, but the unit may provide for that"
+  no "$2"
+}
+
+try_program() { [ -f "$2" ] && [ -x "$2" ] || lacks "$1" "the program $2 is missing or not executable"; } # UNIT PATH
+
+try_readable() { # UNIT PATH USER
+  case $2 in /run/credentials/*) return 0 ;; esac
+  [ -s "$2" ] || lacks "$1" "$2 is missing or empty"
+  [ "$3" != root ] && id -- "$3" >/dev/null 2>&1 && command -v setpriv >/dev/null || return 0
+  setpriv --reuid="$3" --regid="$(id -g -- "$3")" --init-groups -- test -r "$2" && return
+  group=$(systemctl show --value --property=Group -- "$1")
+  [ -n "$group" ] && setpriv --reuid="$3" --regid="$group" --init-groups -- test -r "$2" || lacks "$1" "the user $3 cannot read $2"
+}
+
+try_restore_tool() { # DIRECTORY PROGRAM OWNER
+  on_data "$1" >/dev/null
+  command -v "${2%%:*}" >/dev/null || no "there is no ${2%%:*}"
+  case $2 in *:*) return 0 ;; esac
+  said=$(as_owner env -i PATH="$PATH" ETCDCTL_API=3 "$2" version 2>&1) || no "$2 does not run: $said"
+}
+
+try_backup_tool() { command -v etcdctl >/dev/null || no "there is no etcdctl"; }
+
+try_listener() { grep -qsE "^ *[0-9]+: [0-9A-F]+:$(printf %04X "$1") [0-9A-F:]+ 0A " /proc/net/tcp /proc/net/tcp6 || exit 3; }
+
+# An idle port and a firewall that rejects both show as "Connection refused". The firewall sends ICMP, which the kernel
+# counts; three times in a row is no coincidence.
+# shellcheck disable=SC2016  # bash expands it
+connect='count() {
+  while read -r key a _ _ d _; do [[ $key != Icmp: ]] || four=$d; done </proc/net/snmp
+  [[ ! -e /proc/net/snmp6 ]] || while read -r key a; do [[ $key != Icmp6InDestUnreachs ]] || six=$a; done </proc/net/snmp6
+}
+for _ in 1 2 3; do
+  count; before=$four/$six
+  true <>"/dev/tcp/$0/$1" && exit 0
+  count; [[ $four/$six != "$before" ]] || exit 1
+done
+exit 2'
+try_connection() { # HOST PORT
+  command -v bash >/dev/null || untried "there is no bash"
+  said=$(timeout -k 1 2.5 bash -c "$connect" "$1" "$2" 2>&1)
+  case $?:$said in
+    0:*) ;;
+    124:* | 137:*) no "no answer within 2.5 s, as when a firewall drops the packets" ;;
+    1:*"Connection refused"*) exit 6 ;;
+    2:*"Connection refused"*) no "a firewall rejects the connection" ;;
+    *"No such file or directory"*) untried "this bash makes no connections" ;;
+    *) no "$(printf '%s\n' "$said" | sed -n '1s/.*: //p')" ;;
+  esac
+}
+
+echo begun
+number=0
+while [ $# -ge 4 ]; do
+  number=$((number + 1))
+  {
+    said=$("try_$1" "$2" "$3" "$4" 2>&1 </dev/null)
+    status=$?
+    set -f
+    # shellcheck disable=SC2086  # on one line
+    set -- $said
+    printf '%s %s %.400s\n' "$number" "$status" "$*"
+  } &
+  shift 4
+done
+wait

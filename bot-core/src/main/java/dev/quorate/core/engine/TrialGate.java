@@ -1,0 +1,55 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.Mark;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Tries the needs of a running plan's remaining steps again: before its first change, since the approval may have
+/// taken minutes, and before its first step that cannot be undone.
+final class TrialGate {
+    /// A trial that is younger than this stands for the point of no return, too.
+    private static final Duration FRESH = Duration.ofSeconds(3);
+
+    private final Plan plan;
+    private final Trials trials;
+    private final Clock clock;
+    private Optional<Passed> passed = Optional.empty();
+
+    private record Passed(int step, Duration at) {}
+
+    TrialGate(Plan plan, Trials trials, Clock clock) {
+        this.plan = plan;
+        this.trials = trials;
+        this.clock = clock;
+    }
+
+    /// Whether a trial must come before this step.
+    boolean isDue(Mark mark) {
+        return !mark.isBack()
+                && (isFirstChange(mark.step()) || isFirstWithoutReturn(mark.step()))
+                && passed.filter(last -> last.step() == mark.step()
+                                || clock.elapsed().minus(last.at()).compareTo(FRESH) < 0)
+                        .isEmpty();
+    }
+
+    Readiness tryFrom(Mark mark, ClusterState seen) throws InterruptedException {
+        var readiness = trials.of(plan, mark.step(), seen);
+        passed = readiness.isReady() ? Optional.of(new Passed(mark.step(), clock.elapsed())) : Optional.empty();
+        return readiness;
+    }
+
+    private boolean isFirstChange(int number) {
+        return plan.step(number).risk() != Risk.READ_ONLY
+                && plan.steps().stream().limit(number - 1L).allMatch(step -> step.risk() == Risk.READ_ONLY);
+    }
+
+    private boolean isFirstWithoutReturn(int number) {
+        return plan.step(number).pointOfNoReturn()
+                && plan.steps().stream().limit(number - 1L).noneMatch(step -> step.pointOfNoReturn());
+    }
+}

@@ -1,0 +1,173 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Everything that the engine must know about an action to run it. It is neither stored nor hashed.
+///
+/// - `quorum`: what the guard checks before it
+/// - `explains`: the differences between two looks that do not stop a run once the action has begun
+/// - `needs`: what is tried before anything changes
+public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fact> explains, List<Need> needs) {
+    public Effects {
+        explains = Set.copyOf(explains);
+        needs = List.copyOf(needs);
+    }
+
+    /// Where the action is sent.
+    public sealed interface Via {
+        record Nowhere() implements Via {}
+
+        /// The leader's connections decide etcd's verdict on a change of members, and only it can hand over the lead.
+        record Leader() implements Via {}
+
+        record Endpoint(Url url) implements Via {}
+
+        record Host(Address address) implements Via {}
+    }
+
+    /// What the time for the action, or for its proof, depends on.
+    public enum Pace {
+        /// Takes a moment, whatever the size of the database.
+        PROMPT,
+        /// Reads or writes a whole database on a host.
+        COPIES_DATA,
+        /// Downloads a database, and may take as long as bytes keep arriving.
+        DOWNLOADS_DATA,
+        /// Starts a member that reads its database before it answers.
+        LOADS_DATA,
+        /// Starts a member that may first have to receive the database from the leader.
+        RECEIVES_DATA;
+
+        public boolean loads() {
+            return this == LOADS_DATA || this == RECEIVES_DATA;
+        }
+    }
+
+    /// What the action does to the etcd process on its host.
+    public sealed interface Lifecycle {
+        record Untouched() implements Lifecycle {}
+
+        /// Stops it and keeps it from starting.
+        record Stopped() implements Lifecycle {}
+
+        /// Starts the member that will answer at `peerUrl`.
+        record Started(String unit, Url peerUrl) implements Lifecycle {}
+
+        /// Starts a member again that an earlier step has stopped.
+        record Resumed() implements Lifecycle {}
+
+        /// Gives kubelet the manifest or takes it away. A running kubelet then starts or ends the pod.
+        record LeftToKubelet() implements Lifecycle {}
+    }
+
+    /// A part of the cluster's state that an action changes.
+    public sealed interface Fact {
+        /// The unit, the process and the data on this host.
+        record Host(Address address) implements Fact {}
+
+        /// The entry, the health and the version of this member.
+        record Member(MemberId id) implements Fact {}
+
+        /// The same for the member at this peer URL, whose id is not known in advance.
+        record MemberAt(Url peerUrl) implements Fact {}
+
+        /// The process of this member, which exits when it learns of its removal.
+        record Exit(MemberId id) implements Fact {}
+
+        /// The role of the learner at this peer URL.
+        record Promotion(Url peerUrl) implements Fact {}
+
+        /// Every alarm of this kind.
+        record Alarms(Alarm.Kind kind) implements Fact {}
+
+        /// The cluster's id.
+        record Identity() implements Fact {}
+    }
+
+    /// The effects of a call to the leader that changes the cluster.
+    static Effects ofCall(Change quorum, Set<Fact> explains, Need... needs) {
+        return new Effects(quorum, new Via.Leader(), Pace.PROMPT, new Lifecycle.Untouched(), explains, List.of(needs));
+    }
+
+    /// The effects of a command that changes files on a host, and neither a process nor the quorum.
+    static Effects ofFiles(Address host, Pace pace, Need... needs) {
+        return ofUnit(host, new Change.None(), pace, new Lifecycle.Untouched(), needs);
+    }
+
+    /// The effects of masking and stopping a unit.
+    static Effects ofFence(Address host, Change quorum) {
+        return ofUnit(
+                host,
+                quorum,
+                Pace.PROMPT,
+                new Lifecycle.Stopped(),
+                new Probe.Directory(host, "/run/systemd/system.control"),
+                new Probe.Reload(host));
+    }
+
+    static Effects ofStart(Action.Starts start, Change quorum, Pace pace) {
+        return ofUnit(
+                start.host(),
+                quorum,
+                pace,
+                new Lifecycle.Started(start.unit(), start.peerUrl()),
+                new Need.Startable(start.host(), start.peerUrl()));
+    }
+
+    /// The effects of changing what a boot starts. For a static pod that means moving its manifest.
+    static Effects ofBoot(Address host, String unit) {
+        return Container.isKubelet(unit)
+                ? ofUnit(
+                        host,
+                        new Change.None(),
+                        Pace.PROMPT,
+                        new Lifecycle.LeftToKubelet(),
+                        new Probe.Directory(host, folderOf(Container.MANIFEST)),
+                        new Probe.Directory(host, folderOf(Container.PARKED)))
+                : ofFiles(host, Pace.PROMPT, new Probe.Directory(host, "/etc/systemd/system"), new Probe.Reload(host));
+    }
+
+    static String folderOf(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+    }
+
+    /// The effects of a command that may start or stop etcd on a host.
+    static Effects ofUnit(Address host, Change quorum, Pace pace, Lifecycle etcd, Need... needs) {
+        return new Effects(quorum, new Via.Host(host), pace, etcd, Set.of(new Fact.Host(host)), List.of(needs));
+    }
+
+    /// Returns a copy that explains exactly these facts.
+    Effects explaining(Fact... facts) {
+        return new Effects(quorum, via, pace, etcd, Set.of(facts), needs);
+    }
+
+    /// Returns the host that the action runs on, if any.
+    public Optional<Address> host() {
+        return via instanceof Via.Host(var address) ? Optional.of(address) : Optional.empty();
+    }
+
+    public Optional<Lifecycle.Started> starts() {
+        return etcd instanceof Lifecycle.Started started ? Optional.of(started) : Optional.empty();
+    }
+
+    public boolean stops() {
+        return etcd instanceof Lifecycle.Stopped;
+    }
+
+    public boolean resumes() {
+        return etcd instanceof Lifecycle.Resumed;
+    }
+
+    /// Whether the endpoints have nothing new to report afterwards.
+    public boolean touchesOnlyFiles() {
+        return via instanceof Via.Host && etcd instanceof Lifecycle.Untouched;
+    }
+}

@@ -1,0 +1,152 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The connections between the members that a plan starts and the members that they must talk to: the healthy voters,
+/// and each other.
+///
+/// Two members with their data need only one direction, since each answers over the other's connection. A newcomer
+/// needs both.
+record PeerPaths(List<Link> links) {
+
+    /// `host` is empty if the bot has no login there.
+    record Peer(Url url, Optional<Address> host, boolean hidesItsPort) {}
+
+    record Link(Peer started, Peer other, boolean bothWays) {
+        private List<Path> paths() {
+            return List.of(new Path(other, started), new Path(started, other));
+        }
+    }
+
+    private record Path(Peer from, Peer to) {
+        Optional<Probe> connection() {
+            return from.host().filter(_ -> !to.hidesItsPort()).map(host -> new Probe.Connection(host, to.url()));
+        }
+
+        Optional<Probe> listener() {
+            return to.host().map(host -> new Probe.Listener(host, to.url().port()));
+        }
+
+        /// Returns why no connection gets through, if that is certain.
+        Optional<String> blocked(Map<Probe, Probe.Result> results) {
+            return connection().map(results::get).flatMap(result -> switch (result) {
+                case Probe.Result.Unmet(var why) -> Optional.of(why);
+                case Probe.Result.Reset _ ->
+                    listener()
+                            .map(results::get)
+                            .filter(Probe.Result.Met.class::isInstance)
+                            .map(_ -> "the connection is refused although a process listens there");
+                case Probe.Result.Met _, Probe.Result.Untried _, Probe.Result.Unreached _ -> Optional.empty();
+            });
+        }
+
+        boolean wasTried(Map<Probe, Probe.Result> results) {
+            return connection()
+                    .map(results::get)
+                    .filter(result ->
+                            !(result instanceof Probe.Result.Untried || result instanceof Probe.Result.Unreached))
+                    .isPresent();
+        }
+    }
+
+    static PeerPaths of(List<Need.Startable> starts, Set<Url> newcomers, ClusterState seen) {
+        var peers = new LinkedHashMap<Url, Peer>();
+        starts.forEach(start -> peers.putIfAbsent(start.peerUrl(), peer(start.peerUrl(), start.host(), seen)));
+        var started = List.copyOf(peers.values());
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            health.healthyVoters().stream()
+                    .filter(voter -> voter.peerUrls().stream().noneMatch(peers::containsKey))
+                    .forEach(voter -> peers.put(voter.peerUrls().getFirst(), peer(voter, seen)));
+        }
+        var all = List.copyOf(peers.values());
+        return new PeerPaths(started.stream()
+                .flatMap(one -> all.subList(all.indexOf(one) + 1, all.size()).stream()
+                        .map(other ->
+                                new Link(one, other, newcomers.contains(one.url()) || newcomers.contains(other.url()))))
+                .toList());
+    }
+
+    private static Peer peer(Member voter, ClusterState seen) {
+        var host = seen.hosts().stream()
+                .filter(view -> view.seen().isPresent())
+                .map(HostView::address)
+                .filter(voter::isAt)
+                .findFirst();
+        return new Peer(voter.peerUrls().getFirst(), host, false);
+    }
+
+    /// docker and podman open a published port, past the host's firewall, only while the container runs.
+    private static Peer peer(Url url, Address host, ClusterState seen) {
+        var hidden = seen.unit(host)
+                .filter(unit -> !unit.running() && unit.container().isPresent() && !unit.isPod())
+                .filter(unit -> unit.arguments().stream().anyMatch(word -> word.matches("-p.*|--publish(=.*)?")));
+        return new Peer(url, Optional.of(host), hidden.isPresent());
+    }
+
+    private Stream<Path> paths() {
+        return links.stream().flatMap(link -> link.paths().stream());
+    }
+
+    Stream<Probe> probes() {
+        return paths().flatMap(path -> Stream.concat(path.connection().stream(), path.listener().stream()));
+    }
+
+    /// Returns one obstacle for each port that is closed, with all who cannot reach it.
+    List<Readiness.Obstacle> obstacles(Map<Probe, Probe.Result> results) {
+        return links.stream()
+                .filter(link -> link.bothWays()
+                        || link.paths().stream()
+                                .allMatch(path -> path.blocked(results).isPresent()))
+                .flatMap(link -> link.paths().stream())
+                .filter(path -> path.blocked(results).isPresent())
+                .collect(Collectors.groupingBy(path -> path.to().url(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(paths -> obstacle(paths, results))
+                .toList();
+    }
+
+    private static Readiness.Obstacle obstacle(List<Path> toOnePort, Map<Probe, Probe.Result> results) {
+        var to = toOnePort.getFirst().to().url();
+        var from = toOnePort.stream().map(path -> path.from().url().host()).collect(Collectors.joining(" and "));
+        return new Readiness.Obstacle(
+                from + " cannot connect to peer port " + to.port() + " on " + to.host() + ": "
+                        + toOnePort.getFirst().blocked(results).orElseThrow() + ".",
+                "Check the firewalls and the route from " + from + " to " + to.host() + ", TCP port " + to.port()
+                        + ".");
+    }
+
+    /// Names what was tried, if anything.
+    Optional<String> tried(Map<Probe, Probe.Result> results) {
+        return paths().anyMatch(path -> path.wasTried(results))
+                ? Optional.of(
+                        untried(results).isEmpty()
+                                        && paths().allMatch(path ->
+                                                path.blocked(results).isEmpty())
+                                ? "the peer port in both directions"
+                                : "the peer port")
+                : Optional.empty();
+    }
+
+    Optional<String> untried(Map<Probe, Probe.Result> results) {
+        var paths = paths().filter(path -> !path.wasTried(results))
+                .map(path -> "from " + path.from().url().host() + " to "
+                        + path.to().url().host())
+                .toList();
+        return paths.isEmpty()
+                ? Optional.empty()
+                : Optional.of("I could not try the peer port " + String.join(", ", paths) + ".");
+    }
+}

@@ -1,0 +1,63 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
+
+/// A need that is tried on one host. Trying it writes nothing.
+public sealed interface Probe extends Need {
+    Address host();
+
+    /// /run has the space that systemd demands for a reload.
+    record Reload(Address host) implements Probe {}
+
+    /// Root can create a file in this directory, or create the directory.
+    record Directory(Address host, String path) implements Probe {}
+
+    /// Like Directory, and nobody but root can write there.
+    record RootsDirectory(Address host, String path) implements Probe {}
+
+    /// The member's data in this directory can be renamed.
+    record MovableData(Address host, String path) implements Probe {}
+
+    /// Data can be written into this directory, by the user in whose hands it is.
+    record WritableData(Address host, String path) implements Probe {}
+
+    /// The file system of this directory has so many bytes free.
+    record Space(Address host, String path, long bytes) implements Probe {}
+
+    record User(Address host, String name) implements Probe {}
+
+    /// The unit can execute this file.
+    record Program(Address host, String unit, String path) implements Probe {}
+
+    /// The file has content that the unit can read as this user.
+    record Certificate(Address host, String unit, String path, String user) implements Probe {}
+
+    /// The tool runs in the way in which a restore into this directory would run it.
+    record RestoreTool(Address host, String dataDirectory, String program, String owner) implements Probe {}
+
+    /// `etcdctl` is there, for a backup of etcd 2.
+    record BackupTool(Address host) implements Probe {}
+
+    /// A TCP connection from the host to this URL gets through.
+    record Connection(Address host, Url to) implements Probe {}
+
+    /// Some process listens on this port. It tells a firewall's refusal from that of an idle port.
+    record Listener(Address host, int port) implements Probe {}
+
+    /// What a host answered. Each `why` is one clause.
+    sealed interface Result {
+        record Met() implements Result {}
+
+        record Unmet(String why) implements Result {}
+
+        /// A Connection was answered with a reset, as it is when nothing listens.
+        record Reset() implements Result {}
+
+        /// The host lacks the means to try it.
+        record Untried(String why) implements Result {}
+
+        /// The host did not answer, or does not let the bot be root.
+        record Unreached(String why) implements Result {}
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.core.plan;
+
+/// What people read about a probe.
+final class ProbeText {
+    private ProbeText() {}
+
+    /// Returns the noun for the card's list of what was tried.
+    static String kind(Probe probe) {
+        return switch (probe) {
+            case Probe.Directory _, Probe.RootsDirectory _, Probe.MovableData _, Probe.WritableData _ -> "directories";
+            case Probe.Space _ -> "disk space";
+            case Probe.Reload _, Probe.User _, Probe.Program _, Probe.RestoreTool _, Probe.BackupTool _ -> "tools";
+            case Probe.Certificate _ -> "certificate files";
+            case Probe.Connection _, Probe.Listener _ -> "the peer port";
+        };
+    }
+
+    /// `why` is the host's own clause, which names the file.
+    static Readiness.Obstacle obstacle(Probe probe, String why) {
+        return new Readiness.Obstacle("On " + probe.host() + ", " + why + ".", cure(probe));
+    }
+
+    private static String cure(Probe probe) {
+        return switch (probe) {
+            case Probe.Reload(var host) -> "Make `systemctl daemon-reload` work on " + host + ".";
+            case Probe.Directory(var host, var path) -> "Make " + path + " writable for root on " + host + ".";
+            case Probe.RootsDirectory(var host, var path) ->
+                "Make " + path + " on " + host + " a directory that root, and only root, can write.";
+            case Probe.MovableData(var host, var path) -> data(host + ":" + path);
+            case Probe.WritableData(var host, var path) -> data(host + ":" + path);
+            case Probe.Space(var host, var path, _) ->
+                "Free space on the disk of " + path + " on " + host + ", but leave etcd's files alone.";
+            case Probe.User(var host, var name) -> "Create the user " + name + " on " + host + ".";
+            case Probe.Program(var host, _, var path) -> "Install " + path + " on " + host + ".";
+            case Probe.Certificate(var host, _, var path, var user) ->
+                "Put " + path + " in place on " + host + ", readable for " + user + ".";
+            case Probe.RestoreTool(var host, _, _, _) ->
+                "Put a working `etcdutl` of the cluster's version (before etcd 3.5: `etcdctl`) into /usr/local/bin on "
+                        + host + ".";
+            case Probe.BackupTool(var host) -> "Install `etcdctl` on " + host + ".";
+            case Probe.Connection(_, var to) -> "Open TCP port " + to.port() + " on " + to.host() + ".";
+            case Probe.Listener(var host, _) -> "Start etcd on " + host + ".";
+        };
+    }
+
+    private static String data(String place) {
+        return "Correct the mount or the permissions of " + place + ", and delete nothing in it.";
+    }
+}

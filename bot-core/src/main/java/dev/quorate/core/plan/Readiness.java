@@ -1,0 +1,61 @@
+package dev.quorate.core.plan;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// What the trial of a plan's needs has shown.
+///
+/// - `tried`: the kinds of needs that were met, as nouns
+/// - `untried`: what could not be tried, as whole sentences
+public record Readiness(List<Obstacle> obstacles, List<String> tried, List<String> untried) {
+    /// More would bury the first, and most often they have one cause.
+    private static final int MOST_SHOWN = 4;
+
+    /// A need that is not met. `cause` and `cure` are whole sentences.
+    public record Obstacle(String cause, String cure) {}
+
+    public Readiness {
+        obstacles = obstacles.stream().distinct().toList();
+        tried = tried.stream().distinct().toList();
+        untried = untried.stream().distinct().toList();
+    }
+
+    public boolean isReady() {
+        return obstacles.isEmpty();
+    }
+
+    public String causes() {
+        var more = obstacles.size() - MOST_SHOWN;
+        return obstacles.stream().limit(MOST_SHOWN).map(Obstacle::cause).collect(Collectors.joining(" "))
+                + (more > 0 ? " " + more + " more of my trials failed." : "");
+    }
+
+    public String cures() {
+        return obstacles.stream()
+                .limit(MOST_SHOWN)
+                .map(Obstacle::cure)
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Returns the plan with one line on what was tried, or a refusal if it could not finish.
+    public Planned decide(Plan plan) {
+        return isReady()
+                ? plan.remarking(line().stream().toList())
+                : new Refusal(
+                        "I did not plan to " + plan.title() + ", because it could not finish.",
+                        causes(),
+                        cures() + " Then ask again.");
+    }
+
+    private Optional<String> line() {
+        if (tried.isEmpty()) {
+            return untried.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", untried));
+        }
+        var all = tried.size() == 1
+                ? tried.getFirst()
+                : String.join(", ", tried.subList(0, tried.size() - 1)) + " and " + tried.getLast();
+        return Optional.of(("Ready: I tried " + all + ". " + String.join(" ", untried)).strip());
+    }
+}

@@ -1,0 +1,194 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Url;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides what to ask the hosts so that the steps of a plan can finish, and what their answers mean. Pure.
+public final class Trial {
+    private static final List<String> CERTIFICATES = List.of(
+            "ETCD_CERT_FILE",
+            "ETCD_KEY_FILE",
+            "ETCD_TRUSTED_CA_FILE",
+            "ETCD_PEER_CERT_FILE",
+            "ETCD_PEER_KEY_FILE",
+            "ETCD_PEER_TRUSTED_CA_FILE");
+
+    private final Plan plan;
+    private final ClusterState seen;
+    private final List<Effects> remaining;
+    private final List<Need> needs;
+    private final List<Need.Startable> starts;
+    private final PeerPaths paths;
+
+    /// Covers the steps from number `first` on.
+    public Trial(Plan plan, int first, ClusterState seen) {
+        this.plan = plan;
+        this.seen = seen;
+        remaining = plan.steps().stream()
+                .skip(first - 1L)
+                .map(step -> step.effects())
+                .toList();
+        needs = remaining.stream()
+                .flatMap(effects -> effects.needs().stream())
+                .distinct()
+                .toList();
+        starts = needs(Need.Startable.class).toList();
+        paths = PeerPaths.of(
+                starts, needs(Need.Newcomer.class).map(Need.Newcomer::peerUrl).collect(Collectors.toSet()), seen);
+    }
+
+    private <T extends Need> Stream<T> needs(Class<T> kind) {
+        return needs.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    public Set<Probe> probes() {
+        return Stream.concat(ofSteps(), paths.probes()).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /// Returns the endpoint at which to try the bot's login, if a step needs it and the cluster has a leader.
+    public Optional<Url> administration() {
+        return seen.health() instanceof ClusterHealth.Clear health && needs.contains(new Need.Administration())
+                ? seen.answeringAs(health.leader()).map(leader -> leader.endpoint())
+                : Optional.empty();
+    }
+
+    /// `denial` is why etcd does not let the bot change the members. A probe without a result counts for nothing.
+    public Readiness judge(Map<Probe, Probe.Result> results, Optional<String> denial) {
+        var obstacles = new ArrayList<Readiness.Obstacle>();
+        var tried = new ArrayList<String>();
+        var untried = new ArrayList<String>();
+        denial.ifPresent(why -> obstacles.add(new Readiness.Obstacle(
+                "etcd does not let me change its members: " + why + ".",
+                "Give my user or my certificate etcd's role `root`, or correct `auth` in my configuration.")));
+        ofSteps()
+                .distinct()
+                .forEach(probe -> Optional.ofNullable(results.get(probe)).ifPresent(result -> {
+                    switch (result) {
+                        case Probe.Result.Met _, Probe.Result.Reset _ -> tried.add(ProbeText.kind(probe));
+                        case Probe.Result.Unmet(var why) -> obstacles.add(ProbeText.obstacle(probe, why));
+                        case Probe.Result.Untried(var why) ->
+                            untried.add("I could not try " + ProbeText.kind(probe) + " on " + probe.host() + ": " + why
+                                    + ".");
+                        case Probe.Result.Unreached(var why) ->
+                            obstacles.add(new Readiness.Obstacle(
+                                    "I cannot run commands on " + probe.host() + ": " + why + ".",
+                                    "Make SSH and sudo work on " + probe.host() + "."));
+                    }
+                }));
+        needs.forEach(need -> inLook(need).ifPresent(obstacles::add));
+        if (!results.isEmpty()) {
+            tried.sort(null);
+            administration().ifPresent(_ -> tried.add("my rights in etcd"));
+            obstacles.addAll(paths.obstacles(results));
+            paths.tried(results).ifPresent(tried::add);
+            paths.untried(results).ifPresent(untried::add);
+        }
+        return new Readiness(obstacles, tried, untried);
+    }
+
+    private Stream<Probe> ofSteps() {
+        return needs.stream().flatMap(need -> switch (need) {
+            case Probe probe -> Stream.of(probe);
+            case Need.Startable(var host, _) -> seen.unit(host).stream().flatMap(unit -> files(host, unit));
+            case Need.Newcomer(var url) ->
+                starts.stream()
+                        .filter(start -> start.peerUrl().equals(url))
+                        .flatMap(start -> space(start.host(), DiskSpace.forMember(databaseBytes())));
+            case Need.SpaceForCopy(var host) ->
+                seen.facts(host).stream().flatMap(facts -> space(host, DiskSpace.forCopy(facts.memberBytes())));
+            case Need.SnapshotFile(var host, var path) ->
+                snapshot(path).stream().flatMap(found -> space(host, DiskSpace.forMember(found.bytes())));
+            case Need.Administration _, Need.NoAlarm _, Need.OwnDisk _ -> Stream.empty();
+        });
+    }
+
+    /// A masked unit shows no settings, and so has no files to try.
+    private static Stream<Probe> files(Address host, HostView.UnitFacts unit) {
+        var user = unit.user().isEmpty() || unit.container().isPresent() ? "root" : unit.user();
+        var program = unit.arguments().stream()
+                .limit(1)
+                .filter(path -> path.startsWith("/") && !unit.isPod())
+                .<Probe>map(path -> new Probe.Program(host, unit.name(), path));
+        var certificates = CERTIFICATES.stream()
+                .filter(_ -> !isWrapped(unit))
+                .flatMap(variable -> unit.onHost(variable).stream())
+                .filter(path -> path.startsWith("/"))
+                .<Probe>map(path -> new Probe.Certificate(host, unit.name(), path, user));
+        return Stream.concat(program, certificates);
+    }
+
+    /// A wrapper may start etcd in a container of its own, where the paths mean other files.
+    private static boolean isWrapped(HostView.UnitFacts unit) {
+        return unit.container().isEmpty()
+                && unit.shellText().isEmpty()
+                && !unit.script().matches("(.*/)?etcd2?");
+    }
+
+    private Stream<Probe> space(Address host, long bytes) {
+        return plan.focus().stream()
+                .filter(focus -> focus.address().equals(host))
+                .map(HostFocus::dataDirectory)
+                .map(directory -> new Probe.Space(host, directory, bytes));
+    }
+
+    /// What answers now says nothing about the size of data that a disaster plan brings back.
+    private long databaseBytes() {
+        return plan.risk() == Risk.DISASTER
+                ? 0
+                : seen.answered().stream()
+                        .mapToLong(view -> view.status().dbBytes())
+                        .max()
+                        .orElse(0);
+    }
+
+    private Optional<Snapshot> snapshot(String path) {
+        return seen.snapshots().stream()
+                .filter(snapshot -> snapshot.path().equals(path))
+                .findFirst();
+    }
+
+    private Optional<Readiness.Obstacle> inLook(Need need) {
+        return switch (need) {
+            case Need.NoAlarm(var kind)
+            when blocks(kind) ->
+                Optional.of(new Readiness.Obstacle(
+                        "The cluster has a " + kind + " alarm, so it refuses writes.",
+                        "Ask `health` for the cause and the cure."));
+            case Need.SnapshotFile(_, var path)
+            when snapshot(path).isEmpty() ->
+                Optional.of(new Readiness.Obstacle(
+                        "The snapshot " + path + " is gone or has changed.",
+                        "Put the file back, or choose another snapshot."));
+            case Need.NoAlarm _,
+                    Need.SnapshotFile _,
+                    Probe _,
+                    Need.Administration _,
+                    Need.Startable _,
+                    Need.Newcomer _,
+                    Need.SpaceForCopy _,
+                    Need.OwnDisk _ -> Optional.empty();
+        };
+    }
+
+    /// A disaster plan does not go on with the members that report the alarm now.
+    private boolean blocks(Alarm.Kind kind) {
+        return plan.risk() != Risk.DISASTER
+                && seen.health() instanceof ClusterHealth.Clear health
+                && health.alarms().stream().anyMatch(alarm -> alarm.kind() == kind)
+                && remaining.stream().noneMatch(effects -> effects.explains().contains(new Effects.Fact.Alarms(kind)));
+    }
+}
