@@ -12,14 +12,19 @@ import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// Asks one member for the hash of what it holds up to a revision, over a connection of its own.
 final class HashCall {
     private static final long UNSIGNED = 0xffff_ffffL;
+    /// A second try must begin at once, or the next compaction overtakes it too.
+    private static final Duration STAYS_WARM = Duration.ofMinutes(2);
 
     private final Dialer dialer;
     private final Logins logins;
+    private final Map<Url, Deadline> warm = new ConcurrentHashMap<>();
 
     HashCall(Dialer dialer, Logins logins) {
         this.dialer = dialer;
@@ -41,34 +46,35 @@ final class HashCall {
             var etcd = MaintenanceGrpc.newBlockingStub(logins.on(channel, endpoint, deadline))
                     .withDeadline(deadline);
             var status = etcd.status(StatusRequest.getDefaultInstance());
-            if (status.getDbSize() > EtcdPort.LARGE_BYTES && status.getHeader().getRevision() >= revision) {
-                // This older call touches every page without blocking writes. Its result belongs to no revision.
+            var newest = status.getHeader().getRevision();
+            if (status.getDbSize() > EtcdPort.LARGE_BYTES && newest >= revision && !isWarm(endpoint)) {
+                // This older call touches every page, and holds no lock that a write or a compaction needs. Its result
+                // belongs to no revision.
                 etcd.hash(HashRequest.getDefaultInstance());
+                warm.put(endpoint, Waits.deadline(STAYS_WARM));
             }
-            return hashOf(etcd, revision);
+            return hashOf(etcd, revision, newest);
         } finally {
             channel.shutdownNow();
         }
     }
 
-    /// etcd refuses the revision of its last compaction even where that is its newest. Asked for none, it hashes that
-    /// one.
-    private static HashKVResponse hashOf(MaintenanceGrpc.MaintenanceBlockingStub etcd, long revision) {
-        try {
-            return etcd.hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
-        } catch (StatusRuntimeException refused) {
-            if (Failure.of(refused).says("has been compacted")
-                    && etcd.status(StatusRequest.getDefaultInstance())
-                                    .getHeader()
-                                    .getRevision()
-                            == revision) {
-                var newest = etcd.hashKV(HashKVRequest.getDefaultInstance());
-                if (newest.getHeader().getRevision() == revision) {
-                    return newest;
-                }
+    private boolean isWarm(Url endpoint) {
+        var until = warm.get(endpoint);
+        return until != null && !until.isExpired();
+    }
+
+    /// Asks for the newest revision without naming it, in case that the last compaction was at just that one. Named,
+    /// some releases refuse it. Others answer with the hash that they made while compacting, which covers another
+    /// history than that of a member that has restarted or joined since.
+    private static HashKVResponse hashOf(MaintenanceGrpc.MaintenanceBlockingStub etcd, long revision, long newest) {
+        if (revision == newest) {
+            var hash = etcd.hashKV(HashKVRequest.getDefaultInstance());
+            if (hash.getHeader().getRevision() == revision) {
+                return hash;
             }
-            throw refused;
         }
+        return etcd.hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
     }
 
     private static DataHash hashed(long revision, HashKVResponse answer) {

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdPort;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.options.CompactOption;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -54,12 +55,17 @@ final class GrpcEtcdTest extends EtcdV3Contract {
     }
 
     @Test
-    void a_member_that_is_compacted_up_to_its_last_write_still_tells_its_hash() throws Exception {
+    void a_member_that_is_compacted_up_to_its_last_write_tells_the_hash_of_what_is_left() throws Exception {
         var at = cluster.endpoints().getFirst();
         try (var client = Client.builder().endpoints(URI.create(at.toString())).build()) {
+            put(client, "first");
             var last = put(client, "last");
-            client.getKVClient().compact(last).get();
-            assertThat(hash(last)).isInstanceOf(DataHash.Hashed.class);
+            var whole = CompactOption.builder().withCompactPhysical(true).build();
+            client.getKVClient().compact(last, whole).get();
+            assertThat(hash(last))
+                    .isInstanceOfSatisfying(
+                            DataHash.Hashed.class,
+                            hashed -> assertThat(hashed.compactRevision()).isEqualTo(last));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
@@ -15,13 +16,16 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.Executors;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Asks the healthy voters for the hash of their data, one at a time and the leader last, because a member applies
-/// nothing while it hashes.
+/// nothing while it hashes. If a compaction comes between them, all are asked again at once.
 record Hashes(Engine.Watched cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /// The read rate of a slow disk.
@@ -30,6 +34,7 @@ record Hashes(Engine.Watched cluster, Clock clock) {
     /// How often to ask a member that lags briefly, or members of etcd 2, which only hash their current state.
     private static final int TRIES = 10;
     private static final Duration BETWEEN = Duration.ofMillis(100);
+    private static final int AFTER_COMPACTION = 3;
 
     /// The same look with the hashes, at the highest revision that any member had.
     ClusterState in(ClusterState seen) throws InterruptedException {
@@ -64,6 +69,9 @@ record Hashes(Engine.Watched cluster, Clock clock) {
             return hashes(seen, members, one -> lacking.contains(one) ? common : furthest.revision());
         }
         var told = hashes(seen, members, _ -> furthest.revision());
+        for (var tries = 0; tries < AFTER_COMPACTION && isOvertaken(told); tries++) {
+            told = atOnce(members, newest(members.getLast()).orElse(furthest.revision()));
+        }
         for (var tries = 1; tries < TRIES && revisions(told).size() > 1; tries++) {
             var newest = revisions(told).last();
             told = hashes(seen, members, _ -> newest);
@@ -80,6 +88,33 @@ record Hashes(Engine.Watched cluster, Clock clock) {
             told.put(one.member().id(), hash(one, revision.applyAsLong(one)));
         }
         return told;
+    }
+
+    /// Checks whether a compaction has removed the revision, or has run between two members' turns.
+    private static boolean isOvertaken(Map<MemberId, DataHash> told) {
+        var compactions = told.values().stream()
+                .flatMap(hash ->
+                        hash instanceof DataHash.Hashed hashed ? Stream.of(hashed.compactRevision()) : Stream.empty())
+                .distinct();
+        return told.containsValue(new DataHash.Compacted()) || compactions.count() > 1;
+    }
+
+    /// Any later revision includes the writes of the look as well.
+    private Optional<Long> newest(MemberData one) {
+        return cluster.etcd().look(one.endpoint(), DEADLINE) instanceof EndpointView.Answered answered
+                        && answered.reading() instanceof EndpointView.Current current
+                ? Optional.of(current.revision())
+                : Optional.empty();
+    }
+
+    /// A hash that has begun is not disturbed by a compaction, so this works however often the cluster compacts.
+    private Map<MemberId, DataHash> atOnce(List<MemberData> members, long revision) throws InterruptedException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var asked = members.stream()
+                    .map(one -> threads.submit(() -> Map.entry(one.member().id(), hash(one, revision))))
+                    .toList();
+            return Observer.all(asked).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        }
     }
 
     /// etcd reads uncached data page by page. Its host reads the whole file in one pass, several times as fast.

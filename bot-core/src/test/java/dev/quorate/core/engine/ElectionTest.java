@@ -4,22 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// Tests a look during an election, just after the previous leader was killed.
@@ -53,7 +46,7 @@ final class ElectionTest {
     @Test
     void a_majority_that_is_late_once_has_not_lost_its_quorum() throws Exception {
         var asked = ConcurrentHashMap.<Url>newKeySet();
-        var cold = new Altered(
+        var cold = new AlteredEtcd(
                 cluster,
                 view -> asked.add(view.endpoint())
                         ? new EndpointView.Silent(
@@ -69,7 +62,7 @@ final class ElectionTest {
 
     /// The members answer, but serve no reads until a leader is elected.
     private EtcdPort electingFor(Duration time) {
-        return new Altered(
+        return new AlteredEtcd(
                 cluster,
                 view -> clock.now().isBefore(BEGUN.plus(time)) && view instanceof EndpointView.Answered answered
                         ? new EndpointView.Answered(
@@ -78,32 +71,5 @@ final class ElectionTest {
                                 answered.status(),
                                 new EndpointView.NotCurrent("it cannot read from a quorum now"))
                         : view);
-    }
-
-    private record Altered(EtcdPort etcd, UnaryOperator<EndpointView> change) implements EtcdPort {
-        @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            return change.apply(etcd.look(endpoint, deadline));
-        }
-
-        @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
-            return etcd.hash(endpoint, revision, deadline);
-        }
-
-        @Override
-        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-            return etcd.has(change, endpoint, deadline);
-        }
-
-        @Override
-        public Outcome call(EtcdCall call, Url via, Duration deadline) {
-            return etcd.call(call, via, deadline);
-        }
-
-        @Override
-        public List<Snapshot> snapshots() {
-            return etcd.snapshots();
-        }
     }
 }
