@@ -86,7 +86,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     /// One cluster and the ports that reach it, under the names that its members have for their hosts.
-    public record Watched(HostNames names, EtcdPort etcd, HostPort hosts) {
+    public record Watched(HostNames names, EtcdPort etcd, HostPort hosts, Silences silences) {
+        public Watched(HostNames names, EtcdPort etcd, HostPort hosts) {
+            this(names, etcd, hosts, new Silences());
+        }
+
         /// For a cluster whose inventory has the members' names already.
         public Watched(Inventory inventory, EtcdPort etcd, HostPort hosts) {
             this(new HostNames(inventory, hosts, Optional.empty()), etcd, hosts);

@@ -4,10 +4,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,10 +13,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -27,8 +24,6 @@ import java.util.function.Function;
 /// repeated before it is trusted, because endpoints may differ briefly while a change is being applied. So is a look
 /// during an election.
 final class Observer {
-    private static final Duration ENDPOINT = Duration.ofSeconds(2);
-    private static final Duration HOST = Duration.ofSeconds(5);
     private static final Duration BETWEEN = Duration.ofMillis(150);
     private static final int LOOKS = 4;
     private static final int FEW_CLUSTERS = 3;
@@ -82,20 +77,9 @@ final class Observer {
     ClusterState look(List<HostFocus> focus) throws InterruptedException {
         var asked = cluster.inventory();
         var seen = settled(focus, asked.hosts(), List.of());
-        if (cluster.names().learn(asked, seen)) {
-            seen = settled(focus, cluster.inventory().hosts(), List.of());
-        }
-        return focus.isEmpty() && mayBeOurOwnDelay(seen)
+        return cluster.names().learn(asked, seen)
                 ? settled(focus, cluster.inventory().hosts(), List.of())
                 : seen;
-    }
-
-    /// A bot that is busy or has just started can miss the deadline through its own slowness. One such look must not
-    /// be reported as "without quorum".
-    private static boolean mayBeOurOwnDelay(ClusterState seen) {
-
-        return seen.health() instanceof ClusterHealth.NoQuorum
-                && 2 * late(seen) > seen.endpoints().size();
     }
 
     /// All endpoints and no host.
@@ -151,30 +135,23 @@ final class Observer {
     private ClusterState once(List<HostFocus> focus, Set<Address> visited) throws InterruptedException {
         var at = clock.now();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var endpoints = ask(threads, cluster.inventory().endpoints());
-            var hosts = new ArrayList<Future<HostView>>();
-            for (var host : visited) {
-                hosts.add(visit(threads, host, focus));
-            }
+            var patience = new Patience(cluster, clock, threads);
+            var visits = visited.stream()
+                    .map(host -> patience.visit(host, focusOn(host, focus)))
+                    .toList();
             var snapshots = cluster.etcd().snapshots();
-            var views = all(endpoints);
-            views.addAll(all(ask(threads, UnlistedEndpoints.of(views, cluster.inventory()))));
-            return new ClusterState(cluster.inventory().name(), at, views, all(hosts), snapshots);
+            var views = new ArrayList<>(patience.ask(cluster.inventory().endpoints()));
+            views.addAll(patience.ask(UnlistedEndpoints.of(views, cluster.inventory())));
+            var hosts = new ArrayList<HostView>();
+            for (var visit : visits) {
+                hosts.add(patience.end(visit, views));
+            }
+            return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
         }
     }
 
-    private List<Future<EndpointView>> ask(ExecutorService threads, List<Url> endpoints) {
-        var asked = new ArrayList<Future<EndpointView>>();
-        for (var endpoint : endpoints) {
-            asked.add(threads.submit(() -> cluster.etcd().look(endpoint, ENDPOINT)));
-        }
-        return asked;
-    }
-
-    private Future<HostView> visit(ExecutorService threads, Address host, List<HostFocus> focus) {
-        var known = focus.stream().filter(one -> one.address().equals(host)).findFirst();
-        Callable<HostView> visit = () -> cluster.hosts().look(host, known, HOST);
-        return threads.submit(visit);
+    private static Optional<HostFocus> focusOn(Address host, List<HostFocus> focus) {
+        return focus.stream().filter(one -> one.address().equals(host)).findFirst();
     }
 
     static <T> List<T> all(List<Future<T>> views) throws InterruptedException {
@@ -187,12 +164,5 @@ final class Observer {
             }
         }
         return seen;
-    }
-
-    private static long late(ClusterState seen) {
-        return seen.endpoints().stream()
-                .filter(view ->
-                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
-                .count();
     }
 }
