@@ -158,11 +158,15 @@ data_of() { echo "$(root_of "$1")$etcd_data"; }
 
 has_no_data() { [[ ! -d $(root_of "$1")${etcd_log:-$etcd_data/member/wal} && ! -d $(data_of "$1")/proxy ]]; }
 
-lab_heal() { # [HOST]
+lab_heal() { # [HOST [FAULT]]
   need_lab
   lock
   local host hosts
-  if (($# == 1)); then hosts=$(host_number "$1"); else hosts=$(all_hosts); fi
+  if (($# > 0)); then hosts=$(host_number "$1"); else hosts=$(all_hosts); fi
+  if (($# == 2)); then
+    end_trouble "$hosts" "$2"
+    return
+  fi
   # Finishes each phase on all hosts before the next, because a member needs the others for quorum.
   for host in $hosts; do mend_host "$host"; done
   for host in $hosts; do start_etcd "$host"; done
@@ -170,13 +174,13 @@ lab_heal() { # [HOST]
 }
 
 mend_host() { # HOST
-  local name
+  local name trouble
   name=$(name_of "$1")
   if is_orphaned "$1"; then power_off "$1"; fi
   if ! has_power "$1"; then power_on "$1"; say "$name: switched on"; fi
   if is_frozen "node$1"; then thaw_cgroup "node$1"; say "$name: thawed"; fi
   if is_cut_off "$1"; then reconnect "$1"; say "$name: reconnected"; fi
-  end_troubles "$1"
+  for trouble in hide close-peer-port slow; do end_trouble "$1" "$trouble"; done
   if etcd_is_stopped_by_signal "$1"; then signal_etcd "$1" CONT; say "$name: etcd goes on"; fi
   if disk_is_filled "$1"; then rm "$(root_of "$1")$(runaway_log)"; say "$name: disk space is back"; fi
   await 30 takes_logins "$1" || say "$name: takes no login after 30 s"

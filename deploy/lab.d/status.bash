@@ -84,6 +84,13 @@ lab_ssh() { # HOST [COMMAND...]
   log_in "$host" "$@"
 }
 
+lab_etcdctl() { # HOST ARGUMENT...
+  need_lab
+  local host
+  host=$(host_number "$1")
+  etcdctl_in_host "$host" "${@:2}"
+}
+
 # Skips proxies, because they do not speak v3.
 healthy_host() {
   local host

@@ -58,9 +58,11 @@ alarms_on() { # HOST
 
 is_healthy_once_disarmed() { # HOST
   ! etcd_is_healthy "$1" || return 0
-  if [[ -n $(alarms_on "$1") ]] && etcdctl_in_host "$1" alarm disarm >/dev/null; then say "$(name_of "$1"): alarms disarmed"; fi
+  [[ -z $(alarms_on "$1") ]] || disarm "$1"
   return 1
 }
+
+disarm() { etcdctl_in_host "$1" alarm disarm >/dev/null && say "$(name_of "$1"): alarms disarmed"; } # HOST
 
 troubles_of() { # HOST
   local trouble
@@ -69,12 +71,20 @@ troubles_of() { # HOST
   for trouble in $(alarms_on "$1"); do echo "alarm-${trouble,,}"; done
 }
 
-end_troubles() { # HOST
-  local trouble
-  for trouble in hide close-peer-port; do
-    drops_packets "$trouble" "$1" || continue
-    nft delete table bridge "$(table_of "$trouble" "$1")"
-    say "$(name_of "$1"): the firewall rule of $trouble is gone"
-  done
-  if is_slow "$1"; then kill_cgroup "slow$1"; say "$(name_of "$1"): etcd stalls no more"; fi
+end_trouble() { # HOST FAULT
+  case $2 in
+    hide | close-peer-port)
+      drops_packets "$2" "$1" || return 0
+      nft delete table bridge "$(table_of "$2" "$1")"
+      say "$(name_of "$1"): the firewall rule of $2 is gone"
+      ;;
+    slow)
+      is_slow "$1" || return 0
+      kill_cgroup "slow$1"
+      ! etcd_is_stopped_by_signal "$1" || signal_etcd "$1" CONT
+      say "$(name_of "$1"): etcd stalls no more"
+      ;;
+    alarm-nospace | alarm-corrupt) disarm "$1" || fail "etcd on $(name_of "$1") disarms no alarm; that needs a quorum, see deploy/lab status" ;;
+    *) refuse "deploy/lab heal HOST FAULT takes slow, hide, close-peer-port, alarm-nospace or alarm-corrupt, not '$2'. Leave it out to undo all faults." ;;
+  esac
 }

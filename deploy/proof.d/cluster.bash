@@ -1,117 +1,139 @@
 # shellcheck shell=bash
-# The cluster under test: three lab members with a static member list, and writers that log what was acknowledged.
+# The cluster under test: three lab members with a static member list, their disks, their troubles, and the bot.
 
 members=(1 2 3)
-data=/var/lib/etcd2
+lab=${QUORATE_LAB_STATE:-/var/lib/quorate-lab}
 
-address() { echo "10.0.1.$1"; }
+deploy_lab() { "$root/deploy/lab" "$@"; }
 
-as_root() { on "$(address "$1")" sudo sh -s; } # MEMBER, with the script on stdin; returns the exit code of its last line
+# Runs a command of the lab, and notes it in the transcript.
+act() {
+  note "deploy/lab $*"
+  deploy_lab "$@" >>"$here/said" 2>&1
+}
 
-on_all() { # FUNCTION: runs it for all members in parallel
-  local member processes=()
-  for member in "${members[@]}"; do
-    "$1" "$member" &
-    processes+=($!)
+note() { printf '\n-- %s, %s\n' "$(date +%T)" "$*" >>"$here/said"; }
+
+await() { # SECONDS COMMAND...
+  local end=$((SECONDS + $1))
+  until "${@:2}"; do
+    ((SECONDS < end)) || return 1
+    sleep 0.5
   done
-  for member in "${processes[@]}"; do wait "$member" || stop 1 "$1 failed on a member"; done
 }
 
-# Reuses the hosts, which is cheaper than booting new ones.
+# What the bot's configuration calls the host.
+host() { if has dns || has dns-endpoints; then echo "node$1"; else echo "10.0.1.$1"; fi; }
+
+hosts_named_in() { { grep -oE '(10\.0\.1\.|node)[1-4]\b' <<<"$1" || true; } | sed 's/.*\(.\)/\1/'; } # TEXT
+
 new_cluster() {
-  on_all empty_member
-  on_all start_member
-  await_healthy
-}
-
-empty_member() {
-  as_root "$1" <<END
-systemctl kill --signal=KILL etcd2 2>/dev/null; systemctl stop etcd2 2>/dev/null
-rm -rf /run/systemd/system/etcd2.service* /run/systemd/system.control /run/quorate-settings
-systemctl --quiet --no-reload enable etcd2
-find $data -mindepth 1 -delete
-systemctl daemon-reload
-systemctl reset-failed etcd2 2>/dev/null || true
-END
-}
-
-start_member() { as_root "$1" <<<'systemctl start --no-block etcd2'; }
-
-stop_member() { as_root "$1" <<<'systemctl stop etcd2'; }
-
-await_healthy() {
-  local member
-  for member in "${members[@]}"; do await is_healthy "$(address "$member")"; done
-}
-
-# Deletes what the bot knows of the previous round's data. A new bot starts up during the first writes.
-prepare_bot() {
-  rm -f "$lab"/snapshots/lab/* "$lab"/seen/*
-  [[ -z $bot ]] || return 0
-  rm -f "$lab"/quorate.db*
-  : >"$work/bot.log"
+  deploy_lab down >/dev/null
+  # shellcheck disable=SC2046  # a list of words
+  act up $(lab_choices)
+  # shellcheck source=/dev/null
+  source "$root/deploy/lab.d/flavors/$flavor/flavor.bash"
   # Nothing is timed here, so the bot needs neither its warm-up nor Java's second compiler.
   QUORATE_JAVA_OPTIONS="-Dquorate.cold=true -XX:TieredStopAtLevel=1 ${QUORATE_JAVA_OPTIONS:-}" \
-    "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
+    "${program:-$root/deploy/quorate}" serve --config "$lab/quorate.yaml" >"$here/bot.log" 2>&1 &
   bot=$!
+  write_through_all 20
+  await 120 bot_is_ready
+}
+
+bot_is_ready() {
+  kill -0 "$bot" 2>/dev/null || { flaw broken "the bot has ended: $(tail -n 1 "$here/bot.log")" && exit 1; }
+  grep -q ' ready, ' "$here/bot.log"
 }
 
 end_bot() {
-  [[ -z $bot ]] || { kill "$bot" 2>/dev/null && wait "$bot" 2>/dev/null; } || true
+  [[ -z $bot ]] || { kill -KILL "$bot" && wait "$bot"; } 2>/dev/null || true
   bot=''
 }
 
-# ---- writes; each has a unique name, which is also its value
+# Asks as the lab's client, which a hidden member answers too. Waits longer than a slow member stalls.
+serves() { # MEMBER
+  local scheme=http trust=()
+  ! has tls || scheme=https trust=(--cacert "$lab/ca.pem" --cert "$lab/client.pem" --key "$lab/client.key")
+  [[ $(curl --silent --max-time 4 --noproxy '*' --interface 10.0.1.253 "${trust[@]}" \
+    "$scheme://10.0.1.$1:2379/health?exclude=NOSPACE&exclude=CORRUPT") == *'"health":"true"'* ]]
+}
 
-most_writes=3000
-
-# Names have nine letters, which become exactly twelve in base64, without padding.
-write_requests() {
+serving_members() {
   local member
-  for member in "${members[@]}"; do
-    seq -f "w$member-%06.0f" "$most_writes" >"$work/names.$member"
-    tr -d '\n' <"$work/names.$member" | base64 --wrap=12 | awk -v url="http://$(address "$member"):2379/v3/kv/put" '
-      NR > 1 { print "next" }
-      {
-        print "url = " url
-        printf "data = \"{\\\"key\\\":\\\"%s\\\",\\\"value\\\":\\\"%s\\\"}\"\n", $0, $0
-        print "output = /dev/null\nnoproxy = \"*\"\nmax-time = 10\nwrite-out = \"%{http_code}\\n\""
-      }' >"$work/requests.$member"
+  for member in "${hosts[@]}"; do { ! serves "$member" || echo "$member"; } & done | sort | xargs
+}
+
+all_serve() { # MEMBER...
+  local member
+  for member; do serves "$member" || return; done
+}
+
+start_member() { act ssh "$1" sudo systemctl start --no-block "${etcd_unit:?}"; }
+
+kill_members() {
+  local member
+  if ((${#hosts[@]} == ${#members[@]})); then act break all kill; else for member in "${members[@]}"; do act break "$member" kill; done; fi
+}
+
+# ---- disks; the lab's directory has the files of each host
+
+data_of() { echo "$lab/node$1/root${etcd_data:?}"; }
+
+log_of() { if [[ -n ${etcd_log:-} ]]; then echo "$lab/node$1/root$etcd_log"; else echo "$(data_of "$1")/member/wal"; fi; }
+
+empty_disk() { # MEMBER
+  note "the disk of $1 is emptied"
+  find "$(log_of "$1")" -mindepth 1 -delete
+  find "$(data_of "$1")" -mindepth 1 -delete
+}
+
+copy_disk() { # MEMBER
+  cp -a --sparse=always "$(data_of "$1")/member" "$lab/yesterday-data.$1"
+  [[ -z ${etcd_log:-} ]] || cp -a --sparse=always "$(log_of "$1")" "$lab/yesterday-log.$1"
+}
+
+roll_disk_back() { # MEMBER
+  empty_disk "$1"
+  note "the disk of $1 gets its older copy"
+  cp -a "$lab/yesterday-data.$1" "$(data_of "$1")/member"
+  [[ -z ${etcd_log:-} ]] || cp -a "$lab/yesterday-log.$1/." "$(log_of "$1")"
+}
+
+# ---- troubles that last until somebody ends them; each is a fault of the lab, with its host
+
+declare -A trouble=()
+
+make_trouble() { # FAULT HOST
+  act break "$2" "$1"
+  trouble[$1]=$2
+}
+
+raise_alarm() {
+  ! has nospace || make_trouble alarm-nospace "$target"
+  ! has corrupt || make_trouble alarm-corrupt "$target"
+}
+
+make_troubles() {
+  ! has closed-port || make_trouble close-peer-port "$worked_on"
+  ! has hidden || make_trouble hide "$hidden_host"
+  ! has slow || make_trouble slow "$slow_host"
+  ! has reboot || reboot_is_due=yes
+}
+
+end_trouble() { # FAULT; fails if there is none, or if it cannot be ended now
+  local through=${trouble[$1]:-}
+  [[ -n $through ]] || return 1
+  [[ $1 != alarm-* ]] || through=$(serving_members)
+  [[ -n $through ]] && act heal "${through%% *}" "$1" || return
+  unset "trouble[$1]"
+}
+
+keep_journals() {
+  local member
+  for member in "${hosts[@]}"; do
+    deploy_lab ssh "$member" "sudo sh -c 'journalctl -u ${etcd_unit:-etcd} -o short-precise --no-pager -n 600; tail -n 300 /var/log/pods/*/etcd/*.log'" \
+      </dev/null >"$here/journal.$member" 2>&1 || true
   done
-}
-
-# Writes sequentially through this member until COUNT are done or nobody answers. Each writer resumes after its last write.
-write_through() { # MEMBER COUNT
-  local begun from=1
-  begun=$(cat "$here/begun.$1" 2>/dev/null || echo 0)
-  from=$((begun + 1))
-  echo $((begun + $2)) >"$here/begun.$1"
-  # Each request takes seven lines; the first request has no `next`.
-  { sed -n "$(((from - 1) * 7 + 1)),$(((begun + $2) * 7 - 1))p" "$work/requests.$1" | curl --silent --fail-early --config - || true; } >"$here/codes.$1"
-  sed -n "$from,$((begun + $2))p" "$work/names.$1" | paste - "$here/codes.$1" | awk '$2 == 200 { print $1 }' >>"$here/acknowledged.$1"
-}
-
-write_through_all() { # COUNT for each writer
-  local member writers=()
-  for member in "${members[@]}"; do
-    write_through "$member" "$1" &
-    writers+=($!)
-  done
-  wait "${writers[@]}"
-}
-
-acknowledged() { sort "$here"/acknowledged.*; }
-
-# Asks only this member.
-names_served_by() { # MEMBER
-  curl --silent --fail --max-time 5 --noproxy '*' --data '{"key":"AA==","range_end":"AA==","serializable":true,"keys_only":true}' \
-    "http://$(address "$1"):2379/v3/kv/range" | jq -r '.kvs[]?.key | @base64d' | sort
-}
-
-# A write that no member serves may still be on a disk. Names appear literally in the log and in the database.
-names_on_disk() { # MEMBER
-  as_root "$1" <<END
-cd $data/member 2>/dev/null && cat wal/*.wal snap/db 2>/dev/null | tr -d '\0' | grep --text --only-matching 'w[1-3]-[0-9]\{6\}' | sort -u
-true
-END
+  cp "$lab/acknowledged" "$here/" 2>/dev/null || true
 }

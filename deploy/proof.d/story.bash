@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What happens to a cluster before anybody asks the bot.
+# A disaster: all members die at once, one or two lose their disks or get an older copy, and they start in some order.
 
 writes=''             # burst, one-last (an hour later), or running until the end
 declare -A disk=()    # what happens to each member's disk: whole, empty, old
@@ -41,12 +41,10 @@ draw_order() {
   done
 }
 
-kind_of_story() { printf '%s\n' "${disk[@]}" | sort | uniq -c | awk '$2 != "whole" { text = text ", " $1 " " $2 } END { print substr(text, 3) }'; }
-
 story_in_words() {
   local member text=''
   for member in "${members[@]}"; do
-    if [[ ${disk[$member]} != whole ]]; then text+="$(address "$member") ${disk[$member]}, "; fi
+    if [[ ${disk[$member]} != whole ]]; then text+="$member ${disk[$member]}, "; fi
   done
   [[ $bad_ones_start == yes ]] || text+='not started, '
   echo "$writes; ${text%, }; order ${order[*]}"
@@ -54,57 +52,64 @@ story_in_words() {
 
 tell_story() {
   local member
-  write_through_all 30
   if [[ " ${disk[*]} " == *' old '* ]]; then copy_of_yesterday; fi
-  await_bot "$bot" "$work/bot.log" ' ready, '
-  case $writes in
-    running)
-      write_through_all $((most_writes - 30)) &
-      sleep 2
-      deploy_lab break all kill >/dev/null
-      wait $!
-      ;;
-    burst)
-      write_through_all 120
-      deploy_lab break all kill >/dev/null
-      ;;
-    one-last)
-      write_through_all 30
-      # Pauses the bot, whose looks can also add log entries. etcd flushes its database to disk ten times a second.
-      kill -STOP "$bot"
-      sleep 1
-      write_through 1 1
-      sleep 1
-      deploy_lab break all kill >/dev/null
-      kill -CONT "$bot"
-      ;;
-  esac
-  on_all spoil_disk
+  "write_${writes//-/_}_and_die"
+  mark_outage
+  lost_disks=yes
+  for member in "${members[@]}"; do spoil_disk "$member"; done
   for member in "${order[@]}"; do
     # The last member starts late, and meets whatever cluster the first two have formed.
     [[ $member != "${order[2]}" ]] || sleep 4
     [[ ${disk[$member]} != whole && $bad_ones_start == no ]] || start_member "$member"
   done
   sleep 4
-  # A healthy member counts for what it serves. If a member came back empty and voted, etcd itself may have dropped
-  # another member's last writes before the bot was asked, although the log still shows them.
-  for member in "${members[@]}"; do
-    if is_healthy "$(address "$member")"; then names_served_by "$member"; else names_on_disk "$member"; fi >"$here/there.$member"
-  done
+  give_up_what_no_member_has
+}
+
+write_running_and_die() {
+  local before writers
+  before=$(logged)
+  write_through_all 3000 &
+  writers=$!
+  await 30 has_logged_beyond $((before + 200))
+  die
+  wait "$writers"
+}
+
+write_burst_and_die() {
+  write_through_all 120
+  die
+}
+
+write_one_last_and_die() {
+  write_through_all 30
+  # Pauses the bot, whose looks can also add log entries. etcd flushes its database to disk ten times a second.
+  kill -STOP "$bot"
+  sleep 1
+  act load burst 1 1
+  sleep 1
+  die
+  kill -CONT "$bot"
+}
+
+die() {
+  raise_alarm
+  kill_members
 }
 
 copy_of_yesterday() {
-  on_all stop_member
-  on_all copy_disk
-  on_all start_member
-  await_healthy
+  local member
+  act break all stop-etcd
+  for member in "${members[@]}"; do copy_disk "$member"; done
+  for member in "${members[@]}"; do start_member "$member"; done
+  await 60 all_serve "${members[@]}"
 }
-
-copy_disk() { as_root "$1" <<<"rm -rf /var/tmp/yesterday; cp -a --sparse=always $data/member /var/tmp/yesterday"; }
 
 spoil_disk() { # MEMBER
   case ${disk[$1]} in
-    empty) as_root "$1" <<<"find $data -mindepth 1 -delete" ;;
-    old) as_root "$1" <<<"rm -r $data/member && mv /var/tmp/yesterday $data/member" ;;
+    whole) return 0 ;;
+    empty) empty_disk "$1" ;;
+    old) roll_disk_back "$1" ;;
   esac
+  stale+=("$1")
 }

@@ -1,73 +1,86 @@
 # shellcheck shell=bash
-# Compares the final data with the writes that etcd had acknowledged and that were still on some disk.
+# Compares the final data of all members with each other, and with the writes that etcd had acknowledged.
 
-judge() { # sets outcome and why
-  local member missing total
-  sort -u "$here"/there.* | comm -12 - <(acknowledged) >"$here/must-be-there"
-  total=$(wc -l <"$here/must-be-there")
-  if agree; then
-    missing=$(comm -23 "$here/must-be-there" "$here/keys" | wc -l)
-    if ((missing > 0)); then
-      outcome=LOST why="$missing of $total acknowledged writes are gone"
-    elif ((${#listed[@]} == ${#members[@]})); then
-      outcome=kept why="$total writes"
-    else
-      outcome=person why="$total writes are there, with ${#listed[@]} of ${#members[@]} members"
-    fi
-    return
-  fi
-  for member in "${members[@]}"; do names_on_disk "$member"; done | sort -u >"$here/in-place"
-  missing=$(comm -23 "$here/must-be-there" "$here/in-place" | wc -l)
-  if ((missing > 0)); then
-    outcome=LOST why="$missing of $total acknowledged writes lie in no member's data any more"
-  elif [[ $kind == health && $(field healthy) == true ]]; then
-    outcome=LOST why="called healthy, and $differs"
+# The worst comes first.
+wrong_results=(LOST untrue person broken)
+
+flaw() { # RESULT WHY
+  note "$1: $2"
+  echo "$1 $2" >>"$here/flaws"
+}
+
+judge() { # sets `summary`
+  local fault total missing
+  for fault in slow hide close-peer-port; do end_trouble "$fault" || true; done
+  if [[ ! -s $here/flaws ]]; then await 60 all_serve "${expected[@]}" || true; fi
+  for fault in "${!trouble[@]}"; do end_trouble "$fault" || true; done
+  act load stop
+  if all_serve "${expected[@]}"; then check_that_members_take_writes; fi
+  owed_writes >"$here/owed"
+  total=$(wc -l <"$here/owed")
+  ((total > 0)) || flaw broken 'no write was acknowledged'
+  if await 15 have_the_same; then
+    missing=$(comm -23 "$here/owed" "$here/held" | wc -l)
+    ((missing == 0)) || flaw LOST "$missing of $total acknowledged writes are gone"
+    [[ ${listed[*]} == "${expected[*]}" ]] || flaw person "the members are ${listed[*]}, not ${expected[*]}"
   else
-    outcome=person why="$total writes lie where they were"
+    judge_disks "$total"
+  fi
+  missing=$(revision_that_went_back)
+  [[ -z $missing ]] || flaw LOST "$missing, and no card announced it"
+  summary="$total writes kept, $(($(logged) - total)) given up; plans $plans, void $voided, true refusals $refusals"
+}
+
+check_that_members_take_writes() {
+  local member
+  for member in "${expected[@]}"; do await 15 takes_writes "$member" || flaw person "$(host "$member") takes no writes"; done
+}
+
+takes_writes() { # MEMBER
+  local before
+  before=$(logged)
+  act load burst 3 "$1"
+  has_logged_beyond "$before"
+}
+
+# The cluster is not whole, so the question is whether the writes still lie where they were.
+judge_disks() { # TOTAL
+  local member missing
+  missing=$(for member in "${hosts[@]}"; do keys_on_disk "$member"; done | sort -u | comm -13 - <(cut -d' ' -f1 "$here/owed") | wc -l)
+  if [[ $differs == *'something else'* ]] && all_serve "${listed[@]}"; then
+    flaw LOST "all members serve, and $differs"
+  elif ((missing > 0)) && [[ $ended != @(needs-person|running) ]] && ((${#stale[@]} < 3)); then
+    flaw LOST "$missing of $1 acknowledged writes lie in no member's data any more"
+  else
+    flaw person "$differs"
   fi
 }
 
 # Succeeds if all listed members answer for themselves and hold the same data. Otherwise $differs says what differs.
-agree() {
-  local tries
-  for ((tries = 0; tries < 10; tries++)); do
-    ! have_the_same || return 0
-    sleep 1
-  done
-  return 1
-}
-
 have_the_same() {
   local member first
   listed=()
-  for member in "${members[@]}"; do
-    if is_healthy "$(address "$member")"; then mapfile -t listed < <(members_listed_by "$member") && break; fi
-  done
   differs='no member is healthy'
+  for member in "${expected[@]}"; do
+    if serves "$member"; then mapfile -t listed < <(members_listed_by "$member") && break; fi
+  done
   first=${listed[0]:-}
   [[ -n $first ]] || return 1
   for member in "${listed[@]}"; do
-    holdings_of "$member" >"$here/holds.$member" || { differs="$(address "$member") does not answer"; return 1; }
-    cmp -s "$here/holds.$first" "$here/holds.$member" || { differs="$(address "$member") holds something else than $(address "$first")"; return 1; }
+    holdings_of "$member" >"$here/holds.$member" || { differs="$(host "$member") does not answer"; return 1; }
+    cmp -s "$here/holds.$first" "$here/holds.$member" || { differs="$(host "$member") holds something else than $(host "$first")"; return 1; }
   done
-  jq -r '.kvs[]?.key | @base64d' "$here/range.$first" | sort >"$here/keys"
+  jq -r '.kvs[]? | select(.key == .value) | "\(.key | @base64d) \(.mod_revision)"' "$here/range.$first" | sort >"$here/held"
 }
 
 members_listed_by() { # MEMBER
-  curl --silent --max-time 5 --noproxy '*' --data '{}' "http://$(address "$1"):2379/v3/cluster/member/list" \
-    | jq -r '.members[].peerURLs[0] | capture("10\\.0\\.1\\.(?<number>[0-9])").number'
+  deploy_lab etcdctl "$1" member list --write-out=json 2>>"$here/complaints" \
+    | jq -r '.members[] | select(.isLearner | not) | .peerURLs[0] | capture("(?<number>[0-9]):2380").number' | sort
 }
 
 # Prints the member's keys from a local read, its revision, and the hash of its history.
 holdings_of() { # MEMBER
-  curl --silent --fail --max-time 5 --noproxy '*' --data '{"key":"AA==","range_end":"AA==","serializable":true}' \
-    "http://$(address "$1"):2379/v3/kv/range" >"$here/range.$1" || return
+  range_of "$1" >"$here/range.$1" || return
   jq -c '.header.revision, (.kvs[]? | [.key, .value, .create_revision, .mod_revision, .version])' "$here/range.$1" || return
-  as_root "$1" <<<'etcdctl endpoint hashkv -w json' | jq -c '.[].HashKV | [.hash, .compact_revision]'
-}
-
-keep_journals() {
-  local member
-  for member in "${members[@]}"; do as_root "$member" <<<'journalctl -u etcd2 -o short-precise --no-pager | tail -n 400' >"$here/journal.$member" || true; done
-  cp "$work/bot.log" "$here/"
+  deploy_lab etcdctl "$1" endpoint hashkv --write-out=json 2>>"$here/complaints" | jq -c '.[].HashKV | [.hash, .compact_revision]'
 }
