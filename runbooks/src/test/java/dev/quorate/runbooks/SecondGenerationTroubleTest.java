@@ -24,7 +24,7 @@ class SecondGenerationTroubleTest {
             bot.interceptor.before("Start", () -> bot.cluster.breakEtcd(2));
             bot.runs("recover cluster from 10.0.1.1");
             assertThat(bot.outcome().text())
-                    .startsWith("needs a person: step 17 failed: ")
+                    .startsWith("needs a person: step 18 failed: ")
                     .contains("no endpoint can read from a quorum", "Say `retry` or `abort`.");
             bot.cluster.repairEtcd(2);
             var told = bot.told();

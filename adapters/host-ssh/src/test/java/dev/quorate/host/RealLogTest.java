@@ -2,7 +2,9 @@ package dev.quorate.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.StoredChange;
@@ -73,6 +75,18 @@ final class RealLogTest {
             assertThat(end.newest())
                     .contains(
                             new StoredChange(HexFormat.of().formatHex("key 299".getBytes(UTF_8)), revision, revision));
+        }
+    }
+
+    @Test
+    void the_alarm_of_a_full_database_is_read_from_it() throws Exception {
+        try (var member = new RealMember(data, 100_000, "--quota-backend-bytes=100000")) {
+            assertThatThrownBy(() -> member.put("key", new byte[200_000])).isInstanceOf(IOException.class);
+            member.stop();
+            assertThat(read(1).database().orElseThrow().alarms())
+                    .singleElement()
+                    .matches(alarm -> alarm.kind() == Alarm.Kind.NOSPACE
+                            && !alarm.member().isNobody());
         }
     }
 

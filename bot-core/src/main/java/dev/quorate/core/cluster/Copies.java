@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 ///
 /// An entry that any member knows to be committed is in the logs of a majority. So if a stopped member has such an
 /// entry and the cluster does not, the cluster has lost data, however healthy it is.
+///
+/// That holds only if the cluster was read after the copy. A copy that is ahead of an earlier reading proves nothing.
 public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
@@ -62,11 +64,42 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// Both log and database are damaged: etcd would not start from them, and there is nothing to compare.
     public record Ruined() implements Standing {}
 
-    /// The data was not read. The member's etcd may be running, or the host denies access.
+    /// The data was not read, or only after the cluster was. The member's etcd may be running, or the host denies
+    /// access.
     public record Unread() implements Standing {}
 
     public Standing standing(Address host) {
+        var standing = atAnyTime(host);
+        return isUnique(standing) && !isClusterReadAfter(host) ? new Unread() : standing;
+    }
+
+    /// Whether some copy is ahead of what the cluster answered, whenever that was. Only a later answer can confirm it.
+    public boolean seemsBehind() {
+        return seen.hosts().stream().anyMatch(host -> isUnique(atAnyTime(host.address())));
+    }
+
+    private Standing atAnyTime(Address host) {
         return data(host).map(this::standing).orElseGet(Unread::new);
+    }
+
+    /// The time of a host's view is when it was complete; that of an endpoint's is when the question was sent.
+    private boolean isClusterReadAfter(Address host) {
+        var read = seen.host(host).orElseThrow().evidence().at();
+        return seen.answered().stream()
+                .filter(view -> view.reading() instanceof EndpointView.Current)
+                .anyMatch(view -> !view.evidence().at().isBefore(read));
+    }
+
+    /// Returns the hosts whose silent member commits entries. It has a quorum, whatever the endpoints say.
+    public static List<Address> growing(ClusterState seen) {
+        return seen.hosts().stream()
+                .filter(host -> host.seen()
+                        .flatMap(HostView.Facts::data)
+                        .flatMap(DataDirectory::database)
+                        .filter(DatabaseEnd::growing)
+                        .isPresent())
+                .map(HostView::address)
+                .toList();
     }
 
     /// Returns the hosts, members or not, that hold data which the cluster lacks.
@@ -80,6 +113,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// Returns an earlier sighting of this cluster if its revision was higher than the current one.
     public Optional<Sighting> lost() {
         return seen.before()
+                .filter(then -> !then.at().isAfter(seen.at()))
                 .filter(then -> then.cluster().equals(cluster.id()) && then.revision() > cluster.revision());
     }
 
@@ -90,7 +124,17 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     /// Checks that starting etcd on this host loses nothing, as far as its data could be read.
     public boolean mayStart(Address host) {
         var standing = standing(host);
-        return standing instanceof Covered || standing instanceof Ruined;
+        return standing instanceof Covered || standing instanceof Ruined || isServing(host);
+    }
+
+    /// The data of a member that reads from the quorum is the cluster's.
+    private boolean isServing(Address host) {
+        return data(host)
+                .flatMap(DataDirectory::wal)
+                .flatMap(log -> seen.answeringAs(log.member()))
+                .filter(view ->
+                        view.endpoint().address().equals(host) && view.reading() instanceof EndpointView.Current)
+                .isPresent();
     }
 
     /// Describes both sides: `the healthy two hold revision 1, 10.0.1.1 has revision 298 (last written 11:32 UTC)`.

@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,10 +12,24 @@ import java.util.Set;
 /// - `newest`: the newest change that it still has; a different history has a different change at that revision
 /// - `shared`: whether the cluster has that change, too
 /// - `learners`: the members that had no vote when it was written
+/// - `alarms`: those stored in it. They apply again at every start, also in a new cluster
+/// - `growing`: its member runs, and committed more between two readings
 public record DatabaseEnd(
-        long revision, long index, Optional<StoredChange> newest, Shared shared, Set<MemberId> learners) {
+        long revision,
+        long index,
+        Optional<StoredChange> newest,
+        Shared shared,
+        Set<MemberId> learners,
+        List<Alarm> alarms,
+        boolean growing) {
     public DatabaseEnd {
         learners = Set.copyOf(learners);
+        alarms = alarms.stream().sorted().toList();
+    }
+
+    public DatabaseEnd(
+            long revision, long index, Optional<StoredChange> newest, Shared shared, Set<MemberId> learners) {
+        this(revision, index, newest, shared, learners, List.of(), false);
     }
 
     public DatabaseEnd(long revision, long index, Optional<StoredChange> newest, Shared shared) {
@@ -30,10 +45,18 @@ public record DatabaseEnd(
     }
 
     public DatabaseEnd with(Shared found) {
-        return new DatabaseEnd(revision, index, newest, found, learners);
+        return new DatabaseEnd(revision, index, newest, found, learners, alarms, growing);
     }
 
     public DatabaseEnd with(Set<MemberId> found) {
-        return new DatabaseEnd(revision, index, newest, shared, found);
+        return new DatabaseEnd(revision, index, newest, shared, found, alarms, growing);
+    }
+
+    public DatabaseEnd alarmed(List<Alarm> found) {
+        return new DatabaseEnd(revision, index, newest, shared, learners, found, growing);
+    }
+
+    public DatabaseEnd grown() {
+        return new DatabaseEnd(revision, index, newest, shared, learners, alarms, true);
     }
 }

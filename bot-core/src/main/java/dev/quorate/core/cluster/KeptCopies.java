@@ -8,6 +8,16 @@ import java.util.List;
 public record KeptCopies(ClusterState seen) {
     private static final int MOST_SNAPSHOTS = 2;
 
+    /// Ends the name under which the data of a lone start is set aside when that start is undone.
+    public static final String LONE = "-forced";
+
+    /// Returns the names of the directories that undone lone starts have left here.
+    public static List<String> ofLoneStarts(HostView.DataDirectory data) {
+        return data.entries().stream()
+                .filter(name -> name.startsWith("member.") && name.endsWith(LONE))
+                .toList();
+    }
+
     /// The snapshots that go beyond this revision, the furthest first.
     public List<Snapshot> snapshotsBeyond(long revision) {
         return seen.snapshots().stream()

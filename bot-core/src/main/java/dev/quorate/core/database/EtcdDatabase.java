@@ -1,5 +1,6 @@
 package dev.quorate.core.database;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredChange;
@@ -10,6 +11,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -51,10 +53,30 @@ public final class EtcdDatabase {
                             Math.max(newest, compacted),
                             number(meta, "consistent_index"),
                             last.isPresent() ? change(last.get(), newest) : Optional.empty())
-                    .with(learners(bolt)));
+                    .with(learners(bolt))
+                    .alarmed(alarms(bolt)));
         } catch (Damage e) {
             return new Damaged(String.valueOf(e.getMessage()));
         }
+    }
+
+    /// Reads the bucket `alarm`, whose keys are `AlarmMember{memberID=1, alarm=2}`. Returns none if it is damaged.
+    private static List<Alarm> alarms(BoltFile bolt) throws IOException {
+        try {
+            var stored = bolt.bucket("alarm");
+            return stored.isEmpty()
+                    ? List.of()
+                    : stored.get().entries().stream()
+                            .map(entry -> ProtoFields.of(entry.key()))
+                            .map(alarm -> new Alarm(new MemberId(alarm.number(1)), kind(alarm.number(2))))
+                            .toList();
+        } catch (Damage _) {
+            return List.of();
+        }
+    }
+
+    private static Alarm.Kind kind(long number) {
+        return number == 1 ? Alarm.Kind.NOSPACE : number == 2 ? Alarm.Kind.CORRUPT : Alarm.Kind.UNKNOWN;
     }
 
     /// Returns the learners; none if the member list is missing or damaged.

@@ -19,7 +19,7 @@ record DetailedLook(Engine.Watched cluster, Clock clock) {
     }
 
     ClusterState atData(HostFocus focus, ClusterState seen) {
-        return new StoredData(cluster).on(focus.address(), seen);
+        return new StoredData(cluster, clock).on(focus.address(), seen);
     }
 
     private ClusterState with(Set<Detail> wanted, Optional<HostFocus> focus, ClusterState seen)
@@ -29,7 +29,7 @@ record DetailedLook(Engine.Watched cluster, Clock clock) {
             closer = atData(focus.get(), closer);
         }
         if (wanted.contains(Detail.ALL_STORED_DATA)) {
-            closer = new StoredData(cluster).in(closer);
+            closer = new StoredData(cluster, clock).in(closer);
         }
         if (wanted.contains(Detail.WRITES)) {
             closer = new Writes(cluster.etcd()).in(closer);

@@ -40,7 +40,7 @@ public final class HealthLooks {
     }
 
     public ClusterState at(Engine.Watched cluster) throws InterruptedException {
-        var seen = furthest.apply(new StoredData(cluster).in(new Observer(cluster, clock).look(List.of())));
+        var seen = furthest.apply(new StoredData(cluster, clock).in(new Observer(cluster, clock).look(List.of())));
         return seen.health() instanceof ClusterHealth.Clear health ? compared(cluster, seen, health) : seen;
     }
 

@@ -1,9 +1,11 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Permit;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.notice.Summary;
+import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Spool;
@@ -22,6 +24,9 @@ import org.slf4j.LoggerFactory;
 /// Cannot be created without a Permit.
 final class Runner {
     private static final Logger LOG = LoggerFactory.getLogger(Runner.class);
+
+    /// Who aborts a run that takes itself back.
+    private static final String MYSELF = "Quorate";
 
     private final Permit permit;
     private final RunId run;
@@ -124,6 +129,11 @@ final class Runner {
                         run, new RunEvent.Stopped(HaltedRunText.of(progress) + HaltedRunText.ofFirstAbort(progress)));
                 yield false;
             }
+            case Next.Ask(var mark)
+            when isReasonGone(progress, mark) -> {
+                ledger.append(run, new RunEvent.AbortAsked(MYSELF));
+                yield true;
+            }
             case Next.Ask(var mark) ->
                 steps.needsPerson(mark + " failed: " + progress.last() + ". " + HaltedRunText.of(progress));
             case Next.Finish _ ->
@@ -132,6 +142,7 @@ final class Runner {
                 close(
                         RunState.FAILED,
                         HaltedRunText.afterAbort(progress)
+                                + whyTakenBack()
                                 + SetAsideText.of(
                                         permit.plan(), ledger.journal().entries(run))
                                 + lacking());
@@ -139,11 +150,39 @@ final class Runner {
         };
     }
 
+    /// Looks once more at a failed check that is the plan's reason. No retry brings a reason back, and the members that
+    /// were stopped for it should not wait for a person.
+    private boolean isReasonGone(Progress progress, Mark mark) throws InterruptedException {
+        var step = permit.plan().step(mark.step());
+        var check = step.changes() ? step.before() : step.after();
+        return !mark.isBack()
+                && check.isReason()
+                && progress.pointsPassed().isEmpty()
+                && check.on(withData()) instanceof Verdict.Not(_, var hopeless)
+                && hopeless;
+    }
+
+    private String whyTakenBack() {
+        var why = "";
+        for (var entry : ledger.journal().entries(run)) {
+            if (entry.event() instanceof RunEvent.Failed failed) {
+                why = failed.why();
+            } else if (entry.event().equals(new RunEvent.AbortAsked(MYSELF))) {
+                return " I took it back myself: " + why + ".";
+            }
+        }
+        return "";
+    }
+
+    private ClusterState withData() throws InterruptedException {
+        return new StoredData(cluster, clock)
+                .in(new Observer(cluster, clock).look(permit.plan().focus()));
+    }
+
     /// Reports members that must not be started now: undoing steps may leave a majority that lacks data which another
     /// host has.
     private String lacking() throws InterruptedException {
-        var seen = new Observer(cluster, clock).look(permit.plan().focus());
-        return HaltedRunText.ofData(new StoredData(cluster).in(seen));
+        return HaltedRunText.ofData(withData());
     }
 
     private static boolean isIdle(Next next) {

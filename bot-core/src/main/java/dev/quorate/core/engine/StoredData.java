@@ -3,84 +3,118 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.port.LogRead;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.port.Clock;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/// Compares the data of stopped members with the cluster's. Their logs and databases show how far they go. If one is
-/// not ahead, the cluster is asked whether it has that member's newest change, because two histories may have the same
-/// revisions.
-record StoredData(Engine.Watched cluster) {
-    private static final Duration READING = Duration.ofSeconds(20);
+/// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The order
+/// matters: files that are read after the cluster are ahead of it whenever a client writes.
+record StoredData(Engine.Watched cluster, Optional<Clock> clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    /// A member reports its log index before its linearizable read, so only its second answer is sure to have all
+    /// that was committed before the first.
+    private static final int ASKS = 2;
+
+    StoredData(Engine.Watched cluster, Clock clock) {
+        this(cluster, Optional.of(clock));
+    }
+
+    /// Reads in the same order, and leaves the hosts' times as they are.
+    StoredData(Engine.Watched cluster) {
+        this(cluster, Optional.empty());
+    }
 
     /// Adds the stored data of all hosts to the look.
     ClusterState in(ClusterState seen) throws InterruptedException {
-        var closer = new Logs(cluster.hosts()).in(seen);
-        for (var host : closer.hosts()) {
-            closer = compared(host.address(), closer.with(ofSilent(host, closer)));
-        }
-        return closer;
-    }
-
-    /// Reads the data of a member that runs but does not answer: a majority of empty members may be outvoting it.
-    /// Without a quorum only its database is reported, because log ends then decide which member may continue.
-    private HostView ofSilent(HostView host, ClusterState seen) {
-        return host.seen()
-                .flatMap(facts -> facts.data()
-                        .filter(data -> data.end().isEmpty() && data.database().isEmpty() && !data.damaged())
-                        .filter(data -> data.wal()
-                                .filter(log -> seen.answeringAs(log.member()).isEmpty())
-                                .isPresent())
-                        .filter(_ ->
-                                host.unit().filter(HostView.UnitFacts::running).isPresent())
-                        .flatMap(data -> cluster.hosts().readLogInUse(host.address(), data.path(), READING)
-                                        instanceof LogRead.Read(var end, var database)
-                                ? Optional.of(data.with(
-                                        Optional.of(end).filter(_ -> seen.health() instanceof ClusterHealth.Clear),
-                                        database))
-                                : Optional.empty())
-                        .map(facts::with))
-                .<HostView>map(facts -> new HostView.Reached(host.address(), host.evidence(), facts))
-                .orElse(host);
+        var read = new InUse(cluster.hosts()).in(new Logs(cluster.hosts()).in(seen));
+        var hosts = read.hosts().stream().map(HostView::address).toList();
+        return compared(hosts, read);
     }
 
     /// Adds the stored data of one host to the look.
     ClusterState on(Address host, ClusterState seen) {
-        var closer = new Logs(cluster.hosts()).on(host, seen);
-        return compared(
-                host,
-                closer.host(host)
-                        .map(view -> closer.with(ofSilent(view, closer)))
-                        .orElse(closer));
+        return compared(List.of(host), new InUse(cluster.hosts()).on(host, new Logs(cluster.hosts()).on(host, seen)));
     }
 
-    private ClusterState compared(Address host, ClusterState seen) {
-        return seen.host(host)
-                .flatMap(HostView::seen)
-                .flatMap(facts -> facts.data()
-                        .flatMap(data -> data.database()
-                                .flatMap(stored -> stored.newest().map(newest -> compared(stored, newest, seen)))
-                                .map(stored -> facts.with(
-                                        data.damaged()
-                                                ? data.damaged(Optional.of(stored))
-                                                : data.with(data.end(), Optional.of(stored))))))
-                .map(facts -> seen.with(
-                        new HostView.Reached(host, seen.host(host).orElseThrow().evidence(), facts)))
-                .orElse(seen);
+    private ClusterState compared(List<Address> hosts, ClusterState read) {
+        var seen = read;
+        for (var host : hosts) {
+            seen = dated(host, seen);
+        }
+        for (var asks = 0; asks < ASKS && seemsBehind(seen); asks++) {
+            seen = askedAgain(seen);
+        }
+        var asked = seen;
+        for (var host : hosts) {
+            seen = changed(seen, host, data -> compared(data, asked));
+        }
+        return seen;
     }
 
-    private DatabaseEnd compared(DatabaseEnd stored, StoredChange newest, ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health && newest.revision() <= health.revision()
-                ? seen.answered().stream()
-                        .filter(view -> view.reading() instanceof EndpointView.Current)
-                        .findFirst()
-                        .map(view -> stored.with(cluster.etcd().has(newest, view.endpoint(), DEADLINE)))
-                        .orElse(stored)
-                : stored;
+    /// The view of a host whose files were read is as young as that reading.
+    private ClusterState dated(Address host, ClusterState seen) {
+        return seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)
+                        && facts.data()
+                                .filter(data -> data.end().isPresent()
+                                        || data.database().isPresent())
+                                .isPresent()
+                ? seen.with(new HostView.Reached(
+                        host,
+                        new Evidence(clock.map(Clock::now).orElse(evidence.at()), evidence.source(), evidence.took()),
+                        facts))
+                : seen;
+    }
+
+    private static boolean seemsBehind(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health && new Copies(seen, health).seemsBehind();
+    }
+
+    /// Asks only the members that had a current answer, so that a silent one costs no second deadline. If the answers
+    /// are not clear, the old ones stay, and their age keeps them from being compared.
+    private ClusterState askedAgain(ClusterState seen) {
+        var again = seen.with(seen.endpoints().stream()
+                        .map(view -> isCurrent(view) ? cluster.etcd().look(view.endpoint(), DEADLINE) : view)
+                        .toList())
+                .with(seen.before());
+        return again.health() instanceof ClusterHealth.Clear ? again : seen;
+    }
+
+    private static boolean isCurrent(EndpointView view) {
+        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
+    }
+
+    private DataDirectory compared(DataDirectory data, ClusterState seen) {
+        var database = data.database().map(stored -> compared(stored, seen));
+        return data.damaged() ? data.damaged(database) : data.with(data.end(), database);
+    }
+
+    /// Two histories may have the same revisions, so the cluster is asked whether it has the copy's newest change.
+    private DatabaseEnd compared(DatabaseEnd stored, ClusterState seen) {
+        return stored.newest()
+                .filter(newest ->
+                        seen.health() instanceof ClusterHealth.Clear health && newest.revision() <= health.revision())
+                .flatMap(newest -> seen.answered().stream()
+                        .filter(StoredData::isCurrent)
+                        .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))
+                        .map(view -> stored.with(cluster.etcd().has(newest, view.endpoint(), DEADLINE))))
+                .orElse(stored);
+    }
+
+    static ClusterState changed(ClusterState seen, Address host, UnaryOperator<DataDirectory> change) {
+        return seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)
+                ? facts.data()
+                        .map(data -> seen.with(new HostView.Reached(host, evidence, facts.with(change.apply(data)))))
+                        .orElse(seen)
+                : seen;
     }
 }

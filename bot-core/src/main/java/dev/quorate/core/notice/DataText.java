@@ -34,6 +34,11 @@ final class DataText {
 
     /// Describes how recent each copy is, as far as that is known, when there is no quorum.
     static List<String> withoutQuorum(ClusterState seen) {
+        var growing = Copies.growing(seen);
+        if (!growing.isEmpty()) {
+            return List.of("  DATA     the data on " + growing.getFirst()
+                    + " grows, so the cluster has a quorum and only I" + " cannot reach it");
+        }
         var held = Copies.held(seen);
         return held.isEmpty()
                 ? List.of()

@@ -82,9 +82,7 @@ public final class HaltedRunText {
     /// An undo says `it`, so the step is named. The way back ends at the first step that has none.
     private static String extent(Progress progress, int first) {
         var plan = progress.request().plan();
-        var stays = IntStream.range(1, first)
-                .filter(number -> plan.step(number).undo() instanceof Undo.Impossible)
-                .max();
+        var stays = IntStream.range(1, first).filter(progress::stays).max();
         return " That undoes \"" + plan.step(first).title() + "\", and it goes on backwards."
                 + (stays.isEmpty()
                         ? ""
@@ -109,9 +107,13 @@ public final class HaltedRunText {
                     + " proven to be the same.";
         }
         var kept = kept(progress);
+        if (kept.isEmpty() && LoneMemberText.wasStarted(progress)) {
+            return "Given up; the copy from before the lone start is back, without anything that was written since.";
+        }
         return kept.isEmpty()
                 ? "Given up; everything that was changed has been taken back."
-                : "Given up." + taken(progress) + " Not taken back: steps " + kept + "." + passed(progress);
+                : "Given up." + LoneMemberText.of(progress) + taken(progress) + " Not taken back: steps " + kept + "."
+                        + passed(progress);
     }
 
     private static String kept(Progress progress) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Diagnosis;
 import dev.quorate.core.cluster.EndpointView;
@@ -85,7 +86,10 @@ public final class HealthText {
             case ClusterHealth.NoQuorum(var findings) -> {
                 findings.forEach(finding -> lines.add("  " + finding));
                 lines.addAll(DataText.withoutQuorum(seen));
-                lines.add("  NEXT     " + WAY_BACK);
+                lines.add("  NEXT     "
+                        + (Copies.growing(seen).isEmpty()
+                                ? WAY_BACK
+                                : "stop nothing; check the way from my host to etcd's client ports"));
             }
             case ClusterHealth.Blind(var reasons) -> reasons.forEach(reason -> lines.add("  " + reason));
         }

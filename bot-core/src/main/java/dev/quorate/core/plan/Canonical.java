@@ -63,7 +63,10 @@ final class Canonical {
                 computed.fileSettings().forEach((key, value) -> line(" after file setting " + key, value));
             }
             case HostCheck.RestartsFromLog restarts -> settings(restarts.settings());
+            case RecoveryCheck.StartedWith started -> settings(started.settings());
             case Check.Anything _,
+                    RecoveryCheck.DownWithMore _,
+                    RecoveryCheck.MayServe _,
                     ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
                     DataCheck.HoldsMost _,

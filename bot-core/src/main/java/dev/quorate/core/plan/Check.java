@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.ClusterState;
 import java.util.Set;
 
 /// A condition on a look, as a value. The same check is evaluated before a step, after it, and after a crash.
-public sealed interface Check permits Check.Anything, ClusterCheck, DataCheck, HostCheck {
+public sealed interface Check permits Check.Anything, ClusterCheck, DataCheck, HostCheck, RecoveryCheck {
     /// What must hold, as a clause: `member 1609b5a3a078c227 is not in the list`. The digest of a plan covers
     /// this text, so a stored plan becomes unreadable if it is reworded.
     String words();
@@ -14,6 +14,11 @@ public sealed interface Check permits Check.Anything, ClusterCheck, DataCheck, H
     /// Returns the details that this check needs in addition to those in every look.
     default Set<Detail> details() {
         return Set.of();
+    }
+
+    /// Whether this is the reason why the plan gives up data. A run that sees it gone takes itself back.
+    default boolean isReason() {
+        return false;
     }
 
     /// Always holds. Guards and drift are still checked.

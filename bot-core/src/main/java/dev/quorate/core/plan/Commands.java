@@ -49,6 +49,8 @@ public final class Commands {
                 List.of(etcdctl.members());
             case ClusterCheck.StandsAlone _, DataCheck.WritesAlone _, ClusterCheck.PeerUrlIs _ ->
                 List.of(etcdctl.members());
+            case RecoveryCheck.DownWithMore _, RecoveryCheck.MayServe _ -> List.of(etcdctl.status());
+            case RecoveryCheck.StartedWith(var settings) -> proof(settings, etcdctl);
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.anybody());
             case HostCheck.Enabled(var host, var unit, _) ->
                 List.of("ssh " + host + " systemctl is-enabled " + unit);

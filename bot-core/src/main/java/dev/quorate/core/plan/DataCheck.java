@@ -62,6 +62,11 @@ public sealed interface DataCheck extends Check {
         }
 
         @Override
+        public boolean isReason() {
+            return true;
+        }
+
+        @Override
         public Set<Detail> details() {
             return Set.of(Detail.ALL_STORED_DATA);
         }
@@ -80,7 +85,7 @@ public sealed interface DataCheck extends Check {
                 if (found.filter(more -> more.isFurtherThan(own.get())).isPresent()) {
                     return Verdict.never(other + " holds more than " + host + ": "
                             + found.get().words() + ", against " + own.get().words()
-                            + ". End this run with `abort`, and ask `recover cluster from " + other + "`");
+                            + ". If `health` then shows no quorum, ask `recover cluster from " + other + "`");
                 }
             }
             return Verdict.holds("no other host holds more than " + host);

@@ -14,6 +14,7 @@ final class ChangeLogReplay {
     static final String LEFT = "left";
     static final String SWAPPED = "swapped";
     static final String BACK = "back";
+    static final String WRITTEN = "written";
 
     private ChangeLogReplay() {}
 
@@ -29,6 +30,7 @@ final class ChangeLogReplay {
             case ACT -> cluster.act(ChangeLogCodec.act(words), Duration.ZERO);
             case LEFT -> cluster.leave(Integer.parseInt(words.getFirst()), words.get(1), words.get(2));
             case SWAPPED -> cluster.swapDisk(Integer.parseInt(words.getFirst()), ChangeLogCodec.member(words.get(1)));
+            case WRITTEN -> cluster.write();
             case BACK ->
                 cluster.comeBackAt(
                         Long.parseLong(words.getFirst()),

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -202,6 +203,14 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         settle();
     }
 
+    /// A client writes one key, if there is a quorum.
+    public synchronized void write() {
+        changeLog.note(ChangeLogReplay.WRITTEN, List.of());
+        if (world.raft.quorum(world::answers).holds()) {
+            world.propose(new Change.None());
+        }
+    }
+
     /// Somebody else adds a member.
     public synchronized void addExternally(Url peerUrl) {
         changeLog.note(ChangeLogReplay.ADDED, List.of(peerUrl.toString()));
@@ -306,6 +315,19 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     public synchronized LogRead readLog(Address address, String dataDirectory, Duration deadline) {
         settle();
         return hosts.readLog(address, dataDirectory);
+    }
+
+    @Override
+    public synchronized LogRead readLogInUse(Address address, String dataDirectory, Duration deadline) {
+        settle();
+        return world.at(address)
+                .filter(host -> host.reachable && host.answers())
+                .flatMap(host -> host.log)
+                .map(world.raft::copy)
+                .<LogRead>map(copy -> new LogRead.Read(
+                        copy.end(),
+                        Optional.of(copy.database()).filter(_ -> world.version.generation() == Generation.V3)))
+                .orElseGet(() -> hosts.readLog(address, dataDirectory));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.quorate.core.run;
 
-import dev.quorate.core.plan.Undo;
-
 /// What the runner does next. A pure function of the progress: after a crash the same events give the same
 /// answer.
 public sealed interface Next {
@@ -59,8 +57,6 @@ public sealed interface Next {
 
     private static boolean isEndOfWayBack(Progress progress) {
         var step = progress.mark().step();
-        return step < 1
-                || progress.request().plan().isLastComparison(step)
-                || progress.request().plan().step(step).undo() instanceof Undo.Impossible;
+        return step < 1 || progress.request().plan().isLastComparison(step) || progress.stays(step);
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Undo;
 import java.time.Instant;
@@ -134,9 +135,24 @@ public record Progress(
     /// as a unit that was masked but could not be stopped. If it has an undo, that first checks whether there is
     /// anything to undo.
     public int backFrom() {
-        return mark.isBack() || phase.mayHaveActed() || isHalfDone() || isBeyondTakingBack()
+        return mark.isBack() || phase.mayHaveActed() || isHalfDone() || isBeyondTakingBack() || followsLoneStart()
                 ? mark.step()
                 : mark.step() - 1;
+    }
+
+    /// Whether the way back ends at this step, so that it and all before it stay.
+    public boolean stays(int step) {
+        return request.plan().step(step).pointOfNoReturn() || (verified >= step && isKeptLoneStart(step));
+    }
+
+    private boolean followsLoneStart() {
+        return mark.step() > 1 && isKeptLoneStart(mark.step() - 1);
+    }
+
+    /// A member that may have served alone is never rolled back. The undo of the next step restarts it with its usual
+    /// settings instead. Plans of earlier releases have neither this proof nor that undo.
+    private boolean isKeptLoneStart(int step) {
+        return request.plan().step(step).after() instanceof RecoveryCheck.MayServe;
     }
 
     /// Whether all changes are done and proven, and only the data comparison is left. Removing the member that joined

@@ -104,4 +104,17 @@ class CopiesTest {
     private static void bornToday(SceneHost host) {
         host.times = Optional.of(new DataTimes(Scene.AT, Optional.of(Scene.AT.minus(Duration.ofMinutes(8)))));
     }
+
+    @Test
+    void a_copy_that_was_read_after_the_cluster_is_not_ahead_of_it() {
+        var scene = cluster(120).host(1, host -> host.holds(211, 40, Shared.UNKNOWN));
+        var seen = scene.state();
+        var later = new Evidence(Scene.AT.plusSeconds(3), "ssh", Duration.ZERO);
+        var copies = new Copies(
+                seen.with(new HostView.Reached(DOWN, later, seen.facts(DOWN).orElseThrow())), scene.clear());
+
+        assertThat(copies.standing(DOWN)).isInstanceOf(Copies.Unread.class);
+        assertThat(copies.unique()).isEmpty();
+        assertThat(copies.seemsBehind()).isTrue();
+    }
 }

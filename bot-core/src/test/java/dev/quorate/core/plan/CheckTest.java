@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Each check on scenes where it holds, where it does not yet, and where waiting will not help ("never").
 class CheckTest {
+    private static final Check DOWN_WITH_MORE =
+            new RecoveryCheck.DownWithMore(Scene.id(1), Scene.address(1), List.of(Scene.address(2), Scene.address(3)));
     private static final MemberId TWO = Scene.id(2);
     private static final Url PEER = Scene.peer(2);
     private static final Address HOST = Scene.address(2);
@@ -221,6 +223,29 @@ class CheckTest {
                         "not",
                         "does not answer"),
                 row("alone", new ClusterCheck.StandsAlone(Scene.id(1)), Scene.of(1), "holds", "is the only one"),
+                row(
+                        "may serve",
+                        new RecoveryCheck.MayServe(Scene.id(1), Scene.address(1)),
+                        Scene.of(1),
+                        "holds",
+                        "answers"),
+                row(
+                        "never came up",
+                        new RecoveryCheck.MayServe(Scene.id(1), Scene.address(1)),
+                        Scene.of(1).silent(1).host(1, SceneHost::crashLoops),
+                        "not",
+                        "does not answer yet"),
+                row("the only copy", DOWN_WITH_MORE, outvoted(1), "holds", "has revision 298"),
+                row("no longer the only copy", DOWN_WITH_MORE, outvoted(700), "never", "no longer seen"),
+                row("back again", DOWN_WITH_MORE, Scene.of(3), "never", "answers again"),
+                row(
+                        "started as before",
+                        new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(
+                                Scene.address(1),
+                                Scene.of(1).state().unit(Scene.address(1)).orElseThrow())),
+                        Scene.of(1),
+                        "holds",
+                        "usual settings"),
                 row("not alone", new ClusterCheck.StandsAlone(Scene.id(1)), Scene.of(2), "not", "2 voters"),
                 row(
                         "alone with a learner that etcd has kept",
@@ -546,5 +571,14 @@ class CheckTest {
                         .flatMap(kind -> kinds(kind).stream())
                         .toList()
                 : List.of(family.getSimpleName());
+    }
+
+    private static Scene outvoted(long revision) {
+        return Scene.of(3)
+                .leads(2)
+                .silent(1)
+                .revision(revision)
+                .host(1, SceneHost::crashLoops)
+                .host(1, host -> host.holds(298, 40, Shared.YES));
     }
 }

@@ -7,26 +7,23 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
-import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
-import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Joining;
 import dev.quorate.runbooks.steps.Overrides;
-import dev.quorate.runbooks.steps.PodSteps;
 import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.SecondGeneration;
 import dev.quorate.runbooks.steps.Stamp;
@@ -39,6 +36,8 @@ import java.util.Optional;
 /// The plan in which one survivor starts alone with force-new-cluster. The setting is removed right afterwards, and
 /// the others rejoin one after the other, as learners first.
 record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
+    private static final String COMPARE_ALL = "Compare all logs, now that nobody writes";
+
     Planned plan() {
         return new LoneLearner(ask, cluster, refusals, chosen)
                 .refusal()
@@ -69,17 +68,6 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 });
     }
 
-    /// Returns the hosts that might hold more than the chosen one. None if it replaces a majority that has lost data:
-    /// the approvers are warned of that.
-    private List<Address> possiblyAhead() {
-        return StaleMajority.by(ask, cluster).isPresent()
-                ? List.of()
-                : cluster.survivors().stream()
-                        .map(one -> one.place().address())
-                        .filter(address -> !address.equals(at()))
-                        .toList();
-    }
-
     private List<EtcdHost> others() {
         return cluster.places().stream()
                 .filter(place -> !place.address().equals(at()))
@@ -104,15 +92,9 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         var all = new ArrayList<EtcdHost>();
         all.add(chosen.place());
         all.addAll(others());
-        founders().forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
-        others().forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
-        steps.add(blocksTheOthers() ? steps.size() : founders().size(), fenceChosen());
-        var rivals = possiblyAhead();
-        if (!rivals.isEmpty()) {
-            steps.add(VerifySteps.that(
-                    ask, "Compare all logs, now that nobody writes", new DataCheck.HoldsMost(at(), rivals), 120));
-        }
-        steps.add(HostSteps.copy(chosen.place(), copySuffix(), Risk.DISASTER));
+        steps.addAll(StaleMajority.by(ask, cluster).isPresent() ? givingUpTheMajority() : stoppingAll());
+        var lone = new LoneMember(ask, cluster, chosen, forced);
+        steps.add(lone.copy());
         if (isOld()) {
             steps.add(HostSteps.backUp(
                     chosen.place(),
@@ -121,9 +103,9 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                     Risk.DISASTER));
         }
         if (commitsLog()) {
-            steps.add(commitLog());
+            steps.add(lone.commitLog());
         }
-        steps.addAll(alone(forced));
+        steps.addAll(lone.start());
         var voters = 1;
         for (var joiningHost : joining) {
             var disabled = founders().contains(joiningHost.place());
@@ -159,6 +141,41 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 steps);
     }
 
+    private List<Step> stoppingAll() {
+        var steps = new ArrayList<>(stoppingTheOthers());
+        steps.add(blocksTheOthers() ? steps.size() : founders().size(), fenceChosen());
+        var rivals = cluster.survivors().stream()
+                .map(one -> one.place().address())
+                .filter(address -> !address.equals(at()))
+                .toList();
+        if (!rivals.isEmpty()) {
+            steps.add(VerifySteps.that(ask, COMPARE_ALL, new DataCheck.HoldsMost(at(), rivals), 120));
+        }
+        return steps;
+    }
+
+    /// The majority serves, so it is touched only after the chosen member's files, at rest, have shown the reason
+    /// again.
+    private List<Step> givingUpTheMajority() {
+        var reason = new RecoveryCheck.DownWithMore(
+                chosen.log().member(),
+                at(),
+                others().stream().map(EtcdHost::address).toList());
+        var steps = new ArrayList<Step>();
+        steps.add(HostSteps.hold(chosen.place(), Risk.DISASTER, reason));
+        steps.add(VerifySteps.that(ask, "Verify that the cluster still lacks the data of " + at(), reason, 120));
+        steps.addAll(stoppingTheOthers());
+        steps.add(VerifySteps.that(ask, COMPARE_ALL, reason, 120));
+        return steps;
+    }
+
+    private List<Step> stoppingTheOthers() {
+        var steps = new ArrayList<Step>();
+        founders().forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
+        others().forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
+        return steps;
+    }
+
     /// Whether the chosen member may have been elected by members that cannot follow its log. If it were stopped
     /// first, they would begin to serve their incomplete data.
     private boolean blocksTheOthers() {
@@ -175,24 +192,10 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                         && chosen.end().filter(end -> end.uncommitted() == 0).isPresent());
     }
 
-    /// In the old cluster these entries might not be committed, so the undo restores the copy.
-    private Step commitLog() {
-        var place = chosen.place();
-        return new Step(
-                "Mark the whole log on " + at() + " as committed",
-                Risk.DISASTER,
-                at().value(),
-                copied(place),
-                new Action.CommitLog(at(), place.data()),
-                new DataCheck.LogCommitted(at()),
-                putCopyBack(place),
-                120);
-    }
-
     /// If the plan is undone, the others may form a majority that lacks the chosen member's data.
     private Step fenceChosen() {
         var anything = new Check.Anything();
-        return StaleMajority.by(ask, cluster).isPresent() || cluster.isOutvoted(cluster.survivors())
+        return cluster.isOutvoted(cluster.survivors())
                 ? HostSteps.hold(chosen.place(), Risk.DISASTER, anything)
                 : HostSteps.fence(chosen.place(), Risk.DISASTER, anything);
     }
@@ -218,66 +221,6 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 && unit.setting("ETCD_INITIAL_CLUSTER_STATE")
                         .filter("existing"::equals)
                         .isEmpty();
-    }
-
-    private List<Step> alone(Overrides forced) {
-        var place = chosen.place();
-        var url = cluster.peerUrl(place);
-        var alone = new ClusterCheck.StandsAlone(chosen.log().member());
-        var steps = new ArrayList<Step>();
-        steps.addAll(HostSteps.override(place, forced, copied(place), Risk.DISASTER));
-        steps.add(new Step(
-                "Start " + place.unit().name() + " on " + at() + " as a cluster of one",
-                Risk.DISASTER,
-                at().value(),
-                new ClusterCheck.NoneAnswers(),
-                new Action.StartAlone(at(), place.unit().name(), url),
-                alone,
-                putCopyBack(place),
-                120));
-        if (!isOld()) {
-            steps.add(VerifySteps.that(
-                    ask,
-                    "Wait until " + at() + " takes writes",
-                    new DataCheck.WritesAlone(chosen.log().member()),
-                    600));
-        }
-        var pod = place.unit().isPod();
-        var tidying = pod
-                ? PodSteps.restart(place, forced, url, alone, Risk.DISASTER)
-                : HostSteps.asBefore(place, forced, alone, Risk.CHANGING);
-        steps.addAll(tidying.subList(0, tidying.size() - 1));
-        steps.add(tidying.getLast().sealing("what was written since the lone start is not in the copy"));
-        if (!isOld() && !pod) {
-            steps.addAll(HostSteps.restartWithCurrentSettings(place, alone));
-        }
-        steps.add(new Step(
-                "Make sure that its peer URL is " + url,
-                Risk.CHANGING,
-                chosen.log().member().hex(),
-                alone,
-                new Action.UpdatePeerUrl(chosen.log().member(), url),
-                new ClusterCheck.PeerUrlIs(chosen.log().member(), url),
-                new Undo.NotNeeded(),
-                30));
-        steps.add(HostSteps.verifyNextStart(place, url, chosen.log().cluster()));
-        return steps;
-    }
-
-    /// The lone member may panic or keep another member in its list. It must then not go on with force-new-cluster
-    /// set.
-    private Undo putCopyBack(EtcdHost place) {
-        return new Undo.By(
-                "stop it, put the copy back, without what was written since",
-                List.of(
-                        new Action.Fence(at(), place.unit().name()),
-                        new Action.SetAside(at(), place.data(), Stamp.suffix(cluster.seen()) + "-forced"),
-                        new Action.PutBack(at(), place.data(), copySuffix())),
-                new HostCheck.NothingAside(at(), place.data(), copySuffix()));
-    }
-
-    private Check copied(EtcdHost place) {
-        return new HostCheck.DataEntry(place.address(), place.data(), "member." + copySuffix() + ".sha256");
     }
 
     private List<String> remarks(List<Step> steps) {
@@ -368,11 +311,6 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                         : "of its own log the end is discarded, " + end.uncommitted()
                                 + (end.uncommitted() == 1 ? " entry" : " entries") + " at most")
                 .orElse("how much of its own log is discarded is not known");
-    }
-
-    /// This differs from the suffix of data that is set aside later.
-    private String copySuffix() {
-        return Stamp.suffix(cluster.seen()) + "-copy";
     }
 
     private boolean isOld() {

@@ -187,11 +187,25 @@ public final class RecoverCluster implements Runbook {
                                 .map(one -> one.place().address().value())
                                 .collect(Collectors.joining(", "))
                         + ": they exit again or do not find each other, and nothing is lost yet.",
-                howFar(started) + " their journals (`journalctl -u "
+                mayBeHidden(started, cluster) + howFar(started) + " their journals (`journalctl -u "
                         + started.getFirst().place().unit().name()
                         + "`) and fix what they name: a flag, a certificate that has expired, port 2380 closed"
                         + " between them, clocks apart. If one is beyond that, stop etcd on all of them and ask again:"
                         + " then I can compare what each holds. Move no `member` directory away before that.");
+    }
+
+    /// The files of a cluster to which nobody writes look the same with and without a quorum.
+    private static String mayBeHidden(List<Survivor> started, LostCluster cluster) {
+        var silent = started.stream()
+                .filter(one -> one.place().unit().running())
+                .filter(one -> cluster.seen().answeringAs(one.log().member()).isEmpty())
+                .toList();
+        return cluster.isMajority(silent)
+                ? "First run `etcdctl endpoint health` on "
+                        + silent.getFirst().place().address()
+                        + ". If it is healthy, only I cannot reach the cluster: stop nothing, and check the way from my"
+                        + " host to etcd's client ports. If it is not: "
+                : "";
     }
 
     /// A member that serves no clients can still hold data that the answering members have lost.

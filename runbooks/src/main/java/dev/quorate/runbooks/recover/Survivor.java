@@ -103,6 +103,13 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<LogEnd> end, 
         }
         var more = extent.orElseThrow();
         var less = other.extent.orElseThrow();
+        if (other.end.isEmpty()
+                && other.place.unit().running()
+                && less.atMost() == Long.MAX_VALUE
+                && less.revision() > 0) {
+            // The index in a database that is in use stands still while no key changes, and differs among equals.
+            return more.revision() > less.revision();
+        }
         return less.index() < committed() || more.revision() > less.atMost();
     }
 

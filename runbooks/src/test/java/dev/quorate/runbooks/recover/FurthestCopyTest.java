@@ -96,17 +96,20 @@ class FurthestCopyTest {
         assertThat(plan.risk()).isEqualTo(Risk.DISASTER);
         assertThat(plan.steps().stream().map(Step::title))
                 .startsWith(
+                        "Stop and mask etcd2.service on 10.0.1.1",
+                        "Verify that the cluster still lacks the data of 10.0.1.1",
                         "Let no boot of 10.0.1.2 start etcd2.service",
                         "Let no boot of 10.0.1.3 start etcd2.service",
-                        "Stop and mask etcd2.service on 10.0.1.1",
                         "Stop and mask etcd2.service on 10.0.1.2",
                         "Stop and mask etcd2.service on 10.0.1.3",
+                        "Compare all logs, now that nobody writes",
                         "Copy /var/lib/etcd2/member on 10.0.1.1, with checksums")
                 .contains("Start etcd2.service on 10.0.1.1 as a cluster of one");
         assertThat(plan.remarks())
                 .contains("WARNING: the healthy two hold revision 1, 10.0.1.1 has revision 290. The healthy ones serve"
-                        + " now and are stopped; what was written to them since they lost their data is set aside,"
-                        + " not deleted, and is not in the cluster afterwards");
+                        + " now and are stopped; what was written to them since they lost their data, and what"
+                        + " clients write until that stop, is set aside, not deleted, and is not in the cluster"
+                        + " afterwards");
     }
 
     @Test

@@ -124,21 +124,12 @@ class RecoverTroubleTest {
         }
     }
 
-    @Test
-    void until_the_drop_in_is_gone_an_abort_goes_back_after_the_lone_start() throws InterruptedException {
-        try (var bot = loneSurvivor()) {
-            bot.interceptor.before("RemoveDropIn", () -> bot.stops("bob"));
-            bot.runs(ASK);
-            bot.outcome();
-            isTakenBack(bot);
-        }
-    }
-
     private static void isTakenBack(RehearsalBot bot) throws InterruptedException {
         var told = bot.told();
         bot.says("bob", "abort");
         assertThat(bot.outcomeAfter(told).text())
-                .contains("Given up; everything that was changed has been taken back.");
+                .contains("Given up; the copy from before the lone start is back")
+                .doesNotContain("everything");
         assertThat(bot.kinds())
                 .contains("Fence SetAside PutBack")
                 .containsOnlyOnce("RemoveDropIn")
@@ -157,7 +148,7 @@ class RecoverTroubleTest {
             assertThat(bot.outcome().text()).contains("does not answer yet", "Say `retry` or `abort`.");
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Taken back after step 10: all that could be.");
+            assertThat(bot.outcomeAfter(told).text()).contains("Taken back after step 11: all that could be.");
             assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy");
         }
     }
@@ -214,8 +205,11 @@ class RecoverTroubleTest {
             assertThat(bot.outcome().text())
                     .contains(
                             "10.0.1.2 holds more than 10.0.1.1: revision 99, ",
-                            "End this run with `abort`, and ask `recover cluster from 10.0.1.2`.");
-            assertThat(bot.kinds()).isEqualTo("Fence Fence Fence Fence Fence");
+                            "I took it back myself: ",
+                            "ask `recover cluster from 10.0.1.2`.");
+            assertThat(bot.kinds())
+                    .startsWith("Fence Fence Fence Fence Fence Unmask")
+                    .doesNotContain("CopyData");
         }
     }
 

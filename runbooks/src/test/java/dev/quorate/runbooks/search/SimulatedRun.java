@@ -6,6 +6,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
 import java.util.HashMap;
@@ -37,16 +38,29 @@ final class SimulatedRun {
     }
 
     void abort() {
-        for (; done > 0 && !plan.step(done).pointOfNoReturn() && !plan.isLastComparison(done); done--) {
+        var proven = done;
+        if (mayHaveServed(done)) {
+            done++;
+        }
+        for (;
+                done > 0
+                        && !plan.step(done).pointOfNoReturn()
+                        && !plan.isLastComparison(done)
+                        && !(proven >= done && mayHaveServed(done));
+                done--) {
             if (plan.step(done).undo() instanceof Undo.By undo) {
                 members.atWorst(() -> undo.actionsIn(members.scene().state()).forEach(this::apply));
             }
         }
     }
 
+    private boolean mayHaveServed(int step) {
+        return step > 0 && plan.step(step).after() instanceof RecoveryCheck.MayServe;
+    }
+
     private boolean objects(Check check) {
         return (check instanceof DataCheck.DownWithoutMore
-                        || check instanceof DataCheck.HoldsMost
+                        || check.isReason()
                         || check instanceof DataCheck.NotOverruled)
                 && check.on(members.scene().state()) instanceof Verdict.Not;
     }

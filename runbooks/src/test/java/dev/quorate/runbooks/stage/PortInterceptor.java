@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -43,6 +44,12 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     public volatile long learnersLag;
     /// The cluster's database, if the test needs a large one.
     public volatile Optional<LargeDatabase> database = Optional.empty();
+
+    /// The hosts whose client port the bot cannot reach. Their members go on as before.
+    public final Set<String> hidden = ConcurrentHashMap.newKeySet();
+
+    /// What happens right before the files of a running member are read, each time.
+    public volatile Interference beforeReading = () -> {};
 
     public PortInterceptor(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -75,6 +82,9 @@ public final class PortInterceptor implements EtcdPort, HostPort {
             meddle(late.effect());
         }
         var view = lagging(cluster.look(endpoint, deadline));
+        if (hidden.contains(endpoint.host())) {
+            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
+        }
         return database.map(large -> large.seen(view)).orElse(view);
     }
 
@@ -153,6 +163,12 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     @Override
     public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
         return cluster.readLog(host, dataDirectory, deadline);
+    }
+
+    @Override
+    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+        meddle(beforeReading);
+        return cluster.readLogInUse(host, dataDirectory, deadline);
     }
 
     @Override

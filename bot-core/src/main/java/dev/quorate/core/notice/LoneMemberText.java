@@ -1,0 +1,37 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.run.Progress;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Says what an aborted recovery has done with the member that it started alone.
+final class LoneMemberText {
+    private LoneMemberText() {}
+
+    /// Whether the run has started a member alone, or has tried to.
+    static boolean wasStarted(Progress progress) {
+        return step(progress).isPresent();
+    }
+
+    /// Returns sentences with a leading space each, or an empty string unless the way back has ended at the lone start.
+    static String of(Progress progress) {
+        var number = progress.mark().step();
+        if (number < 1
+                || !progress.stays(number)
+                || !(progress.request().plan().step(number).action() instanceof Action.StartAlone start)) {
+            return "";
+        }
+        return progress.left().contains(number + 1)
+                ? " " + start.host() + " keeps its data, but force-new-cluster may still be set there. Add no member"
+                        + " before that is gone: `systemctl cat " + start.unit() + "` there shows my drop-in."
+                : " " + start.host() + " goes on alone with all that was written to it, without force-new-cluster.";
+    }
+
+    private static Optional<Integer> step(Progress progress) {
+        return IntStream.rangeClosed(1, progress.begun())
+                .filter(number -> progress.request().plan().step(number).action() instanceof Action.StartAlone)
+                .boxed()
+                .findFirst();
+    }
+}

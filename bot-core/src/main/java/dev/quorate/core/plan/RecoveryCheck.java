@@ -1,0 +1,145 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// A check of the plan in which one member goes on alone.
+public sealed interface RecoveryCheck extends Check {
+    /// The reason to give up a healthy majority: the member does not answer, and its host holds data that they lack.
+    /// While they serve they are asked; once they are stopped their files are read.
+    record DownWithMore(MemberId member, Address host, List<Address> others) implements RecoveryCheck {
+        public DownWithMore {
+            others = List.copyOf(others);
+        }
+
+        @Override
+        public String words() {
+            return "member " + member + " is still down and holds data that " + others + " lack";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.ALL_STORED_DATA);
+        }
+
+        @Override
+        public boolean isReason() {
+            return true;
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            if (seen.answeringAs(member).isPresent()) {
+                return Verdict.never(host + " answers again, so there may be nothing to recover");
+            }
+            return seen.health() instanceof ClusterHealth.NoQuorum
+                            && seen.answered().isEmpty()
+                    ? byFiles(seen)
+                    : Looking.clearly(seen, health -> byAnswers(new Copies(seen, health)));
+        }
+
+        private Verdict byAnswers(Copies copies) {
+            return switch (copies.standing(host)) {
+                case Copies.Further _, Copies.Apart _ -> Verdict.holds(copies.words(host));
+                case Copies.Covered _, Copies.Ruined _, Copies.Unsure _ ->
+                    Verdict.never(
+                            host + " is no longer seen to hold data that the cluster lacks: " + copies.words(host));
+                case Copies.Unread _ -> unread(host);
+            };
+        }
+
+        private Verdict byFiles(ClusterState seen) {
+            var own = read(seen, host);
+            if (own.isEmpty()) {
+                return unread(host);
+            }
+            for (var other : others) {
+                var found = read(seen, other);
+                if (found.isEmpty()) {
+                    return unread(other);
+                }
+                if (endsAlike(own.get(), found.get())) {
+                    return Verdict.never(other + " has the same data as " + host + " now");
+                }
+            }
+            return Verdict.holds("no other host has the data of " + host);
+        }
+
+        /// Returns the directory if nothing that is in it is left to read.
+        private static Optional<HostView.DataDirectory> read(ClusterState seen, Address host) {
+            return seen.facts(host)
+                    .flatMap(HostView.Facts::data)
+                    .filter(data -> data.wal().isEmpty() || data.end().isPresent() || data.damaged());
+        }
+
+        private static boolean endsAlike(HostView.DataDirectory own, HostView.DataDirectory other) {
+            return own.end().isPresent()
+                    && own.end().equals(other.end())
+                    && own.database()
+                            .flatMap(DatabaseEnd::newest)
+                            .equals(other.database().flatMap(DatabaseEnd::newest));
+        }
+
+        private static Verdict unread(Address host) {
+            return Verdict.not("how far the data on " + host + " goes cannot be read now");
+        }
+    }
+
+    /// Clients may be writing to the member: it answers, or its unit is up and only the bot does not get through.
+    record MayServe(MemberId member, Address host) implements RecoveryCheck {
+        @Override
+        public String words() {
+            return "member " + member + " answers, or runs on " + host + " where I cannot ask it";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            if (seen.answeringAs(member).isPresent()) {
+                return Verdict.holds("member " + member + " answers");
+            }
+            return Looking.atUnit(
+                    seen,
+                    host,
+                    unit -> unit.running() && unit.activeState().equals("active") && isHidden(seen)
+                            ? Verdict.holds(unit.name() + " is active, though its member does not answer me")
+                            : Verdict.not("member " + member + " does not answer yet; " + unit.name() + " is "
+                                    + unit.activeState() + " (" + unit.subState() + ")"));
+        }
+
+        private boolean isHidden(ClusterState seen) {
+            return seen.endpoints().stream()
+                    .anyMatch(view -> view.endpoint().address().equals(host)
+                            && view instanceof EndpointView.Silent silent
+                            && silent.kind() != EndpointView.Silence.REFUSED);
+        }
+    }
+
+    /// The unit has these settings and is started.
+    record StartedWith(HostCheck.Computed settings) implements RecoveryCheck {
+        @Override
+        public String words() {
+            return settings.words() + ", and it is started";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return settings.on(seen) instanceof Verdict.Not not
+                    ? not
+                    : Looking.atUnit(
+                            seen,
+                            settings.host(),
+                            unit -> unit.stopped()
+                                    ? Verdict.not(unit.name() + " is " + unit.activeState())
+                                    : Verdict.holds(unit.name() + " is started with its usual settings"));
+        }
+    }
+}

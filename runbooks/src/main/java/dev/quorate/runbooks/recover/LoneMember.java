@@ -1,0 +1,155 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.Overrides;
+import dev.quorate.runbooks.steps.PodSteps;
+import dev.quorate.runbooks.steps.Stamp;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The steps that make the chosen survivor a cluster of one. Until it may have served, the way back is its copy. From
+/// then on clients may have written, and the way back only takes force-new-cluster away.
+///
+/// - `forced`: the override with force-new-cluster
+record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides forced) {
+    Step copy() {
+        return HostSteps.copy(place(), copySuffix(), Risk.DISASTER);
+    }
+
+    /// In the old cluster these entries might not be committed, so the undo restores the copy.
+    Step commitLog() {
+        return new Step(
+                "Mark the whole log on " + at() + " as committed",
+                Risk.DISASTER,
+                at().value(),
+                copied(),
+                new Action.CommitLog(at(), place().data()),
+                new DataCheck.LogCommitted(at()),
+                putCopyBack("put the copy back"),
+                120);
+    }
+
+    List<Step> start() {
+        var url = cluster.peerUrl(place());
+        var steps = new ArrayList<>(HostSteps.override(place(), forced, copied(), Risk.DISASTER));
+        steps.add(new Step(
+                "Start " + unit() + " on " + at() + " as a cluster of one",
+                Risk.DISASTER,
+                at().value(),
+                new ClusterCheck.NoneAnswers(),
+                new Action.StartAlone(at(), unit(), url),
+                new RecoveryCheck.MayServe(member(), at()),
+                putCopyBack("only if it never came up: stop it, put the copy back"),
+                120));
+        steps.add(new Step(
+                "Verify that " + at() + " is the only member",
+                Risk.DISASTER,
+                at().value(),
+                new Check.Anything(),
+                new Action.Look(),
+                alone(),
+                keepData(),
+                120));
+        if (!isOld()) {
+            steps.add(VerifySteps.that(
+                    ask, "Wait until " + at() + " takes writes", new DataCheck.WritesAlone(member()), 600));
+        }
+        steps.addAll(withoutOverride());
+        steps.add(new Step(
+                "Make sure that its peer URL is " + url,
+                Risk.CHANGING,
+                member().hex(),
+                alone(),
+                new Action.UpdatePeerUrl(member(), url),
+                new ClusterCheck.PeerUrlIs(member(), url),
+                new Undo.NotNeeded(),
+                30));
+        steps.add(HostSteps.verifyNextStart(place(), url, chosen.log().cluster()));
+        return steps;
+    }
+
+    private List<Step> withoutOverride() {
+        var pod = place().unit().isPod();
+        var steps = new ArrayList<>(
+                pod
+                        ? PodSteps.restart(place(), forced, cluster.peerUrl(place()), alone(), Risk.DISASTER)
+                        : HostSteps.asBefore(place(), forced, alone(), Risk.CHANGING));
+        steps.add(steps.removeLast().sealing("what was written since the lone start is not in the copy"));
+        if (!isOld() && !pod) {
+            steps.addAll(HostSteps.restartWithCurrentSettings(place(), alone()));
+        }
+        return steps;
+    }
+
+    /// The lone member may panic. It must then not go on with force-new-cluster set.
+    private Undo putCopyBack(String words) {
+        return new Undo.By(
+                words,
+                List.of(
+                        new Action.Fence(at(), unit()),
+                        new Action.SetAside(at(), place().data(), Stamp.suffix(cluster.seen()) + KeptCopies.LONE),
+                        new Action.PutBack(at(), place().data(), copySuffix())),
+                new HostCheck.NothingAside(at(), place().data(), copySuffix()));
+    }
+
+    private Undo keepData() {
+        var actions = new ArrayList<Action>();
+        actions.add(new Action.Fence(at(), unit()));
+        actions.add(new Action.RemoveDropIn(at(), unit(), forced.path()));
+        forced.companion().ifPresent(file -> actions.add(new Action.RemoveSettings(at(), file.path())));
+        actions.add(new Action.UnmaskAndStart(at(), unit()));
+        return new Undo.By(
+                "keep its data, restart it alone without force-new-cluster",
+                actions,
+                new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(at(), place().unit())));
+    }
+
+    private Check alone() {
+        return new ClusterCheck.StandsAlone(member());
+    }
+
+    private Check copied() {
+        return new HostCheck.DataEntry(at(), place().data(), "member." + copySuffix() + ".sha256");
+    }
+
+    /// This differs from the suffix of data that is set aside later.
+    private String copySuffix() {
+        return Stamp.suffix(cluster.seen()) + "-copy";
+    }
+
+    private boolean isOld() {
+        return cluster.generation() == Generation.V2;
+    }
+
+    private MemberId member() {
+        return chosen.log().member();
+    }
+
+    private EtcdHost place() {
+        return chosen.place();
+    }
+
+    private String unit() {
+        return place().unit().name();
+    }
+
+    private Address at() {
+        return place().address();
+    }
+}

@@ -1,0 +1,85 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What a recovery does with data when it does not go as planned.
+class LoneMemberTest {
+    private static final String ASK = "recover cluster from 10.0.1.1";
+
+    private static RehearsalBot loneSurvivor() {
+        var bot = new RehearsalBot(3);
+        bot.cluster.kill(1);
+        bot.cluster.wipe(2);
+        bot.cluster.wipe(3);
+        return bot;
+    }
+
+    private static String aborts(RehearsalBot bot) throws InterruptedException {
+        var told = bot.told();
+        bot.says("bob", "abort");
+        return bot.outcomeAfter(told).text();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"StartAlone", "TryWrite", "RemoveDropIn"})
+    void what_clients_wrote_to_the_lone_member_survives_an_abort(String stoppedAt) throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.interceptor.before(stoppedAt, () -> bot.stops("bob"));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).contains("keep its data");
+            bot.cluster.write();
+            var revision = bot.answer("bob", "health").replaceAll("(?s).*?(revision \\d+).*", "$1");
+            bot.dieAndReturn();
+
+            assertThat(aborts(bot))
+                    .contains("10.0.1.1 goes on alone with all that was written to it", "ask `add member ")
+                    .doesNotContain("everything");
+            assertThat(bot.kinds()).doesNotContain("PutBack").endsWith("Fence RemoveDropIn UnmaskAndStart");
+            assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy", revision);
+        }
+    }
+
+    @Test
+    void a_lone_member_that_only_the_bot_cannot_reach_is_not_rolled_back() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.interceptor.before("StartAlone", () -> bot.interceptor.hidden.add("10.0.1.1"));
+            bot.runs(ASK);
+            assertThat(bot.outcome().text()).startsWith("needs a person: ");
+
+            assertThat(aborts(bot)).contains("10.0.1.1 goes on alone");
+            assertThat(bot.kinds()).doesNotContain("PutBack");
+        }
+    }
+
+    /// The member comes up and follows the majority, which has all its data after all.
+    @Test
+    void a_majority_is_not_given_up_for_a_member_that_answers_again() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            var plan = bot.plan(ASK + " because two came back empty");
+            bot.cluster.comeBackAt(1, List.of(1, 2, 3));
+            bot.approve(plan);
+
+            assertThat(bot.outcome().text()).startsWith("void: ");
+            assertThat(bot.cluster.acts()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_reason_that_is_gone_once_the_member_is_stopped_leaves_the_majority_serving() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            bot.interceptor.before("Fence", () -> bot.cluster.comeBackAt(1, List.of(1, 2, 3)));
+            bot.runs(ASK);
+
+            assertThat(bot.outcome().text()).contains("I took it back myself: 10.0.1.1 is no longer seen to hold data");
+            assertThat(bot.cluster.acts()).containsExactly("Fence 10.0.1.1", "UnmaskAndReload 10.0.1.1");
+        }
+    }
+}
