@@ -2,6 +2,7 @@ package dev.quorate.deploy;
 
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.check.Checkup;
+import dev.quorate.deploy.check.Drills;
 import dev.quorate.deploy.check.Finding;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -11,9 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/// `quorate check`: checks everything that the configuration names, and files that set up etcd on hosts. Without a
-/// configuration it checks only the files.
+/// `quorate check`: checks everything that the configuration names, whether the repairs would work, and files that
+/// set up etcd on hosts. Without a configuration it checks only the files.
 record CheckCommand(Call.Check call, Clock clock, Streams streams) {
     /// The timeout of each look.
     static final Duration LOOK = Duration.ofSeconds(10);
@@ -25,7 +27,8 @@ record CheckCommand(Call.Check call, Clock clock, Streams streams) {
     }
 
     private int run(Path config) throws InterruptedException {
-        var findings = findings(ConfigurationFile.read(config));
+        var configuration = ConfigurationFile.read(config);
+        var findings = findings(configuration, Optional.of(new Drills(configuration, new SystemResolver(), clock)));
         var code = print(findings);
         if (!call.json()) {
             streams.print(List.of("next: " + next(findings, config)));
@@ -41,13 +44,15 @@ record CheckCommand(Call.Check call, Clock clock, Streams streams) {
                 .orElse(Usage.again("health", config));
     }
 
-    List<Finding> findings(Configuration configuration) throws InterruptedException {
+    List<Finding> findings(Configuration configuration, Optional<Drills> drills) throws InterruptedException {
         JavaLogging.redirect();
         try (var connections = new ClusterConnections(configuration, clock);
                 var waiting = streams.waiting("checking clusters")) {
             var findings = new ArrayList<>(new Checkup(configuration, connections.connectedClusters(), LOOK, clock)
-                    .findings(done ->
-                            waiting.done(done, connections.connectedClusters().size())));
+                    .findings(
+                            done -> waiting.done(
+                                    done, connections.connectedClusters().size()),
+                            drills));
             if (!call.files().isEmpty()) {
                 var clusters = new ClusterLook(clock, LOOK).clusters(connections.connectedClusters());
                 findings.addAll(new FileCheck(clusters).findings(call.files()));

@@ -25,7 +25,7 @@ record InitCommand(Call.Init call, Clock clock, Streams streams) {
         var check = new CheckCommand(new Call.Check(Optional.of(config), List.of(), false), clock, streams);
         // Skips premature findings: the hosts do not have the new key yet, and the service creates the console's
         // folder.
-        check.print(check.findings(withoutLogins(read)).stream()
+        check.print(check.findings(withoutLogins(read), Optional.empty()).stream()
                 .filter(finding -> !finding.what().startsWith("host ")
                         && !(written.forService() && finding.what().startsWith("console ")))
                 .toList());

@@ -179,8 +179,9 @@ final class Usage {
     private static CommandSpec check() {
         return command(
                         "check",
-                        "Tries everything that the configuration names, and reads files that set up etcd on a host:"
-                            + " units, environment files, static pods, Ignition and more. Exits 1 if anything fails.",
+                        "Tries everything that the configuration names, and whether replace, recover and restore would"
+                            + " work. Changes nothing. Also reads files that set up etcd on a host: units, environment"
+                            + " files, static pods, Ignition and more. Exits 1 if anything fails.",
                         "",
                         "check upgrade VERSION [CLUSTER] says instead whether an upgrade of etcd will work, as in"
                                 + " `check upgrade 3.6`. Exits 1 if something is to be done first.")

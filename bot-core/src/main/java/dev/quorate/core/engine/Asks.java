@@ -143,7 +143,7 @@ final class Asks {
     }
 
     /// One host is enough to identify the distribution for all, including those that are down.
-    private static Optional<Distribution> manager(ClusterState seen) {
+    static Optional<Distribution> manager(ClusterState seen) {
         return seen.hosts().stream()
                 .flatMap(host -> host.seen().stream())
                 .flatMap(facts -> facts.owner() instanceof HostView.Foreign(var name)

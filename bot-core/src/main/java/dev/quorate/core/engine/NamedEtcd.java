@@ -12,6 +12,7 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Takes endpoints under the members' names, and dials the configured ones.
 record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
@@ -38,6 +39,11 @@ record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
     @Override
     public StoredMembers members(Url endpoint, Duration deadline) {
         return etcd.members(names.dialed(endpoint), deadline);
+    }
+
+    @Override
+    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+        return etcd.mayAdminister(names.dialed(endpoint), deadline);
     }
 
     @Override

@@ -32,20 +32,10 @@ public sealed interface Overlap {
         public Entry {
             sockets = Set.copyOf(sockets);
         }
-
-        /// What two entries must have in common for a comparison to be worth its looks.
-        public Set<String> marks() {
-            return Stream.of(
-                            ids(seen).stream().map(ClusterId::hex),
-                            reached(seen).map(host -> host.facts().bootId()),
-                            sockets.stream().map(Url::toString))
-                    .flatMap(marks -> marks)
-                    .collect(Collectors.toSet());
-        }
     }
 
-    /// The three looks were taken in this order; `again` is at the first entry.
-    static Overlap of(Entry one, Entry other, ClusterState again) {
+    /// Decides by machines, endpoints and ids, whenever the looks were taken.
+    static Overlap of(Entry one, Entry other) {
         if (areDisjoint(answering(one.seen()), answering(other.seen()))) {
             return new Apart();
         }
@@ -56,9 +46,7 @@ public sealed interface Overlap {
                         .sorted()
                         .findFirst()
                         .map(socket -> new Same("both have the endpoint " + socket)))
-                .orElseGet(() -> shareNoId(one.seen(), other.seen()) || diverge(one.seen(), other.seen(), again)
-                        ? new Apart()
-                        : new Unsure());
+                .orElseGet(() -> shareNoId(one.seen(), other.seen()) ? new Apart() : new Unsure());
     }
 
     private static Optional<Overlap> sharedEtcd(ClusterState one, ClusterState other) {
@@ -99,8 +87,9 @@ public sealed interface Overlap {
                                 || (log(host).isPresent() && log(host).equals(log(its)))));
     }
 
-    /// One cluster has one leader in a term, and its revision, which is read linearizably, never goes back.
-    private static boolean diverge(ClusterState first, ClusterState between, ClusterState last) {
+    /// One cluster has one leader in a term, and its revision, which is read linearizably, never goes back. The
+    /// three looks were taken in this order; `between` is at the other entry.
+    static boolean diverge(ClusterState first, ClusterState between, ClusterState last) {
         return first.health() instanceof ClusterHealth.Clear before
                 && between.health() instanceof ClusterHealth.Clear other
                 && last.health() instanceof ClusterHealth.Clear after

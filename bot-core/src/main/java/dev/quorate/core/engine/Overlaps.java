@@ -1,17 +1,84 @@
 package dev.quorate.core.engine;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Takes the looks that tell whether two entries of the configuration are one etcd.
 public record Overlaps(Clock clock) {
-    public Overlap between(Engine.Watched one, Engine.Watched other) throws InterruptedException {
+    public record Looked(Engine.Watched cluster, Overlap.Entry entry) {
+        ClusterName name() {
+            return entry.seen().name();
+        }
+    }
+
+    public record Pair(ClusterName earlier, ClusterName later, Overlap overlap) {
+        boolean isUnsure() {
+            return overlap instanceof Overlap.Unsure;
+        }
+    }
+
+    Overlap between(Engine.Watched one, Engine.Watched other) throws InterruptedException {
         var first = entry(one, new Observer(one, clock).look(List.of()));
         var second = entry(other, new Observer(other, clock).look(List.of()));
-        return Overlap.of(first, second, new Observer(one, clock).lookAtEndpoints());
+        var overlap = Overlap.of(first, second);
+        return overlap instanceof Overlap.Unsure
+                        && Overlap.diverge(first.seen(), second.seen(), new Observer(one, clock).lookAtEndpoints())
+                ? new Overlap.Apart()
+                : overlap;
+    }
+
+    /// Returns for each entry the first earlier one that is the same etcd, or else one that answers like it. Entries
+    /// that their looks do not tell apart are asked in two more rounds, however many pairs they make.
+    public List<Pair> among(List<Looked> all) throws InterruptedException {
+        var pairs = new ArrayList<Pair>();
+        var first = new HashMap<ClusterName, ClusterState>();
+        for (var later : all) {
+            first.put(later.name(), later.entry().seen());
+            all.subList(0, first.size() - 1).stream()
+                    .map(earlier -> new Pair(earlier.name(), later.name(), Overlap.of(earlier.entry(), later.entry())))
+                    .filter(pair -> !(pair.overlap() instanceof Overlap.Apart))
+                    .forEach(pairs::add);
+        }
+        var serving = all.stream()
+                .filter(one -> one.entry().seen().health() instanceof ClusterHealth.Clear)
+                .map(Looked::name)
+                .collect(Collectors.toSet());
+        pairs.removeIf(pair -> pair.isUnsure() && !serving.containsAll(List.of(pair.earlier(), pair.later())));
+        var between = endpoints(all, pairs, Pair::later);
+        var last = endpoints(all, pairs, Pair::earlier);
+        pairs.removeIf(pair -> pair.isUnsure()
+                && Overlap.diverge(
+                        requireNonNull(first.get(pair.earlier())),
+                        requireNonNull(between.get(pair.later())),
+                        requireNonNull(last.get(pair.earlier()))));
+        var named = new HashSet<ClusterName>();
+        return pairs.stream()
+                .sorted(Comparator.comparing(Pair::isUnsure))
+                .filter(pair -> named.add(pair.later()))
+                .toList();
+    }
+
+    private Map<ClusterName, ClusterState> endpoints(
+            List<Looked> all, List<Pair> pairs, Function<Pair, ClusterName> side) throws InterruptedException {
+        var wanted = pairs.stream().filter(Pair::isUnsure).map(side).collect(Collectors.toSet());
+        return BatchRunner.each(
+                        all.stream().filter(one -> wanted.contains(one.name())).toList(),
+                        one -> new Observer(one.cluster(), clock).lookAtEndpoints())
+                .stream()
+                .collect(Collectors.toMap(ClusterState::name, seen -> seen));
     }
 
     /// Adds the resolved endpoints to a look.

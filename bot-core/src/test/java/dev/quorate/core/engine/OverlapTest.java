@@ -32,8 +32,7 @@ final class OverlapTest {
     private static Overlap of(Scene one, Scene other, Url socket) {
         return Overlap.of(
                 new Overlap.Entry(one.state(), Set.of(Scene.client(1))),
-                new Overlap.Entry(other.state(), Set.of(socket)),
-                one.state());
+                new Overlap.Entry(other.state(), Set.of(socket)));
     }
 
     @Test
@@ -84,10 +83,15 @@ final class OverlapTest {
 
     @Test
     void without_a_login_twins_differ_in_their_revision_or_leader_or_cannot_be_told_apart() {
-        assertThat(of(withoutLogin(), withoutLogin().revision(77_777), ELSEWHERE))
-                .isEqualTo(new Overlap.Apart());
-        assertThat(of(withoutLogin().leads(1), withoutLogin().leads(2), ELSEWHERE))
-                .isEqualTo(new Overlap.Apart());
+        var first = withoutLogin().leads(1).revision(100).state();
+        var last = withoutLogin().leads(1).revision(200).state();
+
+        assertThat(Overlap.diverge(first, withoutLogin().leads(1).revision(150).state(), last))
+                .isFalse();
+        assertThat(Overlap.diverge(first, withoutLogin().leads(1).revision(201).state(), last))
+                .isTrue();
+        assertThat(Overlap.diverge(first, withoutLogin().leads(2).revision(150).state(), last))
+                .isTrue();
         assertThat(of(withoutLogin(), withoutLogin(), ELSEWHERE)).isEqualTo(new Overlap.Unsure());
     }
 }

@@ -26,6 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class Checkup {
     private static final Logger LOG = LoggerFactory.getLogger(Checkup.class);
     private static final Duration GRACE = Duration.ofSeconds(2);
+    /// Two looks and two rounds of trials, if all of them use up their own deadlines.
+    private static final Duration DRILL = Duration.ofMinutes(2);
 
     private final Configuration configuration;
     private final List<ConnectedCluster> connectedClusters;
@@ -45,11 +47,11 @@ public final class Checkup {
     private record Part(String name, Future<List<Finding>> running) {}
 
     public List<Finding> findings() throws InterruptedException {
-        return findings(_ -> {});
+        return findings(_ -> {}, Optional.empty());
     }
 
-    /// `progress` receives the number of finished clusters.
-    public List<Finding> findings(IntConsumer progress) throws InterruptedException {
+    /// `progress` receives the number of finished clusters. Each is drilled while its connections are still open.
+    public List<Finding> findings(IntConsumer progress, Optional<Drills> drills) throws InterruptedException {
         var executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
             var chats =
@@ -65,10 +67,21 @@ public final class Checkup {
             var done = new AtomicInteger();
             BatchRunner.each(connectedClusters, connected -> {
                         var found = awaited(begin(executor, connected));
+                        if (drills.isPresent()) {
+                            var name = "drill of " + connected.inventory().name();
+                            found.addAll(awaited(
+                                    List.of(new Part(
+                                            name,
+                                            executor.submit(() -> drills.get().of(connected)))),
+                                    DRILL));
+                        }
                         progress.accept(done.incrementAndGet());
                         return found;
                     })
                     .forEach(findings::addAll);
+            if (drills.isPresent()) {
+                findings.addAll(drills.get().doubles());
+            }
             findings.addAll(awaited(chats));
             return findings;
         } finally {
@@ -108,20 +121,24 @@ public final class Checkup {
     }
 
     private List<Finding> awaited(List<Part> parts) throws InterruptedException {
-        var end = System.nanoTime() + deadline.plus(GRACE).toNanos();
+        return awaited(parts, deadline.plus(GRACE));
+    }
+
+    private List<Finding> awaited(List<Part> parts, Duration within) throws InterruptedException {
+        var end = System.nanoTime() + within.toNanos();
         var findings = new ArrayList<Finding>();
         for (var part : parts) {
-            findings.addAll(awaited(part, Duration.ofNanos(Math.max(0, end - System.nanoTime()))));
+            findings.addAll(awaited(part, Duration.ofNanos(Math.max(0, end - System.nanoTime())), within));
         }
         return findings;
     }
 
-    private List<Finding> awaited(Part part, Duration left) throws InterruptedException {
+    private List<Finding> awaited(Part part, Duration left, Duration within) throws InterruptedException {
         try {
             return part.running().get(left.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             return List.of(Finding.fail(
-                    part.name() + ": no answer within " + deadline.plus(GRACE).toSeconds() + " s",
+                    part.name() + ": no answer within " + within.toSeconds() + " s",
                     "check the network on the way, then run the check again"));
         } catch (ExecutionException e) {
             LOG.debug("{} could not be tried", part.name(), e);

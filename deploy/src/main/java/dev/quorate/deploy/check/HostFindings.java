@@ -79,8 +79,12 @@ record HostFindings(ClusterName cluster) {
 
     private static String data(Facts facts) {
         return facts.data()
-                .map(data -> ", data in " + data.path() + ", " + (facts.freeBytes() >> 30) + " GiB free")
+                .map(data -> ", data in " + data.path() + ", " + free(facts.freeBytes()))
                 .orElse("");
+    }
+
+    private static String free(long bytes) {
+        return bytes < LITTLE_SPACE ? (bytes >> 20) + " MiB free" : (bytes >> 30) + " GiB free";
     }
 
     private static List<Finding> unit(String name, UnitFacts unit) {

@@ -26,6 +26,11 @@ final class StoreFindings {
         };
     }
 
+    /// The disk for snapshots, also before the bot has made its folder.
+    static Disk disk(Store store) {
+        return new StateDisk(existing(store.folder()));
+    }
+
     private static List<Finding> postgresql(Store.Postgresql store) {
         var findings = new ArrayList<Finding>();
         try (var journal = OpenStore.forReading(store)) {

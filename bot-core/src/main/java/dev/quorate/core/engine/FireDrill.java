@@ -1,0 +1,153 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.plan.Trial;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Disk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Answers whether the repairs of a cluster would work. The runbooks plan on looks in which the trouble is supposed,
+/// and the needs of their plans are tried on the real hosts. Nothing is changed or recorded.
+///
+/// - `disk`: where snapshots are saved
+public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
+    public FireDrill {
+        runbooks = List.copyOf(runbooks);
+    }
+
+    public enum Repair {
+        REPLACE("replace-member"),
+        RECOVER("recover-cluster"),
+        RESTORE("restore-cluster");
+
+        private final String runbook;
+
+        Repair(String runbook) {
+            this.runbook = runbook;
+        }
+    }
+
+    public sealed interface Result {}
+
+    /// A distribution repairs this cluster with its own tools.
+    public record Managed(Distribution manager) implements Result {}
+
+    public record NoLogin() implements Result {}
+
+    /// There is no member list to suppose anything about.
+    public record NoQuorum() implements Result {}
+
+    /// Every plan is refused, whatever it is for.
+    public record Refused(Refusal refusal) implements Result {}
+
+    /// `cases` has no replacement in a cluster that cannot lose a voter, and no restore for etcd 2. While a voter is
+    /// down, no other would be replaced, and nothing would be recovered from it.
+    public record Tried(ClusterHealth.Clear health, List<Case> cases) implements Result {
+        public Tried {
+            cases = List.copyOf(cases);
+        }
+    }
+
+    /// `host` is the one that is replaced or that survives; a restore has none.
+    public record Case(Repair repair, Optional<String> host, Readiness readiness) {}
+
+    private record Supposed(Repair repair, Optional<Member> member, ClusterState look) {}
+
+    public ClusterState look(Engine.Watched cluster) throws InterruptedException {
+        return new Observer(cluster, clock).look(List.of());
+    }
+
+    /// `lineage` is what the record knows of the cluster's ids, if it can be read.
+    public Result of(Engine.Watched cluster, ClusterState look, Optional<Lineage> lineage) throws InterruptedException {
+        var seen = lineage.map(look::with).orElse(look);
+        var manager = cluster.inventory().manager().or(() -> Asks.manager(seen));
+        if (manager.isPresent()) {
+            return new Managed(manager.get());
+        }
+        if (seen.hosts().stream().anyMatch(FireDrill::hasNoLogin)) {
+            return new NoLogin();
+        }
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return new NoQuorum();
+        }
+        var another = AnotherCluster.refusal(seen);
+        return another.isPresent()
+                ? new Refused(another.get())
+                : new Tried(health, tried(cluster, supposed(new Supposing(seen, health))));
+    }
+
+    private static boolean hasNoLogin(HostView host) {
+        return host instanceof HostView.Unreached unreached && unreached.obstacle() == HostView.Obstacle.NOT_CONFIGURED;
+    }
+
+    private static List<Supposed> supposed(Supposing supposing) {
+        var health = supposing.health();
+        var down = health.voters().stream().filter(one -> !health.healthy(one)).toList();
+        var all = new ArrayList<Supposed>();
+        if (health.voters().size() > 2) {
+            (down.isEmpty() ? health.voters() : down)
+                    .forEach(one -> all.add(new Supposed(Repair.REPLACE, Optional.of(one), supposing.wiped(one))));
+        }
+        health.healthyVoters()
+                .forEach(one -> all.add(new Supposed(Repair.RECOVER, Optional.of(one), supposing.onlySurvivor(one))));
+        if (!health.isAll(Generation.V2)) {
+            all.add(new Supposed(Repair.RESTORE, Optional.empty(), supposing.allLost()));
+        }
+        return all;
+    }
+
+    private List<Case> tried(Engine.Watched cluster, List<Supposed> all) throws InterruptedException {
+        var planned = all.stream().map(this::planned).toList();
+        var trials = new ArrayList<Trial>();
+        for (var at = 0; at < all.size(); at++) {
+            if (planned.get(at) instanceof Plan plan) {
+                trials.add(new Trial(plan, 1, all.get(at).look()));
+            }
+        }
+        var results = new Trials(cluster.etcd(), cluster.hosts()).of(trials).iterator();
+        var cases = new ArrayList<Case>();
+        for (var at = 0; at < all.size(); at++) {
+            var readiness = switch (planned.get(at)) {
+                case Plan _ -> results.next();
+                case Refusal(_, var why, var instead) ->
+                    new Readiness(List.of(new Readiness.Obstacle(why, instead)), List.of(), List.of());
+            };
+            cases.add(new Case(all.get(at).repair(), all.get(at).member().map(Member::where), readiness));
+        }
+        return cases;
+    }
+
+    private Planned planned(Supposed supposed) {
+        var name = supposed.repair().runbook;
+        var slots = supposed.member()
+                .map(member -> Map.<String, Ask.Argument>of("X", new Ask.ForMember(target(supposed.repair(), member))))
+                .orElse(Map.of("SNAPSHOT", new Ask.ForName("latest")));
+        var planned = runbooks.stream()
+                .filter(runbook -> runbook.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .plan(new Ask(name, supposed.look().name(), slots, Optional.empty(), "nobody"), supposed.look());
+        return planned instanceof Plan plan ? new SnapshotSpace(disk).checked(plan, supposed.look()) : planned;
+    }
+
+    /// Without a quorum there is no member list, so a recovery names a host.
+    private static Target target(Repair repair, Member member) {
+        return new Target(repair == Repair.REPLACE ? member.id().hex() : member.where());
+    }
+}

@@ -1,0 +1,102 @@
+package dev.quorate.deploy.check;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.engine.FireDrill;
+import dev.quorate.core.engine.FireDrill.Case;
+import dev.quorate.core.engine.FireDrill.Repair;
+import dev.quorate.core.plan.Readiness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Puts a fire drill into one line for each repair. A repair that Quorate is configured to do and could not finish is a
+/// failure. One that this set-up leaves to people, or that could not be tried in full, is a warning. Pure.
+record DrillFindings(ClusterState seen) {
+    List<Finding> of(FireDrill.Result result) {
+        return switch (result) {
+            case FireDrill.Managed(var manager) ->
+                List.of(Finding.warn(
+                        about("no repair was tried, because " + manager.word() + " manages the members"),
+                        "practice the repairs in the manual of " + manager.word()));
+            case FireDrill.NoLogin _ ->
+                List.of(Finding.warn(
+                        about("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
+                                + " you"),
+                        "add `ssh` if Quorate should run them"));
+            case FireDrill.NoQuorum _ ->
+                List.of(Finding.warn(
+                        about("no repair was tried, because the members cannot be listed"),
+                        "run `quorate health " + seen.name() + "`"));
+            case FireDrill.Refused(var refusal) ->
+                List.of(Finding.fail(about("every plan would be refused. " + refusal.why()), refusal.instead()));
+            case FireDrill.Tried tried -> tried(tried);
+        };
+    }
+
+    private List<Finding> tried(FireDrill.Tried tried) {
+        var findings = new ArrayList<Finding>();
+        var voters = tried.health().voters().size();
+        for (var repair : Repair.values()) {
+            var cases =
+                    tried.cases().stream().filter(one -> one.repair() == repair).toList();
+            if (!cases.isEmpty()) {
+                findings.add(finding(repair, cases));
+            } else if (repair == Repair.REPLACE) {
+                findings.add(Finding.warn(
+                        about("`replace member` needs three voters; with " + voters
+                                + ", one failure stops the cluster"),
+                        "add members, or count on `recover cluster` and `restore cluster`"));
+            }
+        }
+        if (tried.health().healthyVoters().size() < voters) {
+            findings.add(Finding.warn(
+                    about("the drill is not complete while a voter is down"),
+                    "run `quorate health " + seen.name() + "`"));
+        }
+        return findings;
+    }
+
+    private Finding finding(Repair repair, List<Case> cases) {
+        var all = new Readiness(
+                cases.stream()
+                        .flatMap(one -> one.readiness().obstacles().stream())
+                        .toList(),
+                List.of(),
+                cases.stream()
+                        .flatMap(one -> one.readiness().untried().stream())
+                        .toList());
+        if (!all.isReady()) {
+            var failing =
+                    cases.stream().filter(one -> !one.readiness().isReady()).toList();
+            return Finding.fail(about(would(repair, "not work", failing) + ". " + all.causes()), all.cures());
+        }
+        if (repair == Repair.RESTORE && seen.snapshot().isEmpty()) {
+            return Finding.warn(
+                    about("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
+                    "say `save snapshot` in a room of " + seen.name());
+        }
+        return all.untried().isEmpty()
+                ? Finding.ok(about(would(repair, "work", cases)))
+                : Finding.warn(
+                        about(would(repair, "probably work", cases) + ". "
+                                + all.untried().getFirst()),
+                        "try that by hand");
+    }
+
+    private String would(Repair repair, String work, List<Case> cases) {
+        var hosts = cases.stream().flatMap(one -> one.host().stream()).sorted().collect(Collectors.joining(", "));
+        return switch (repair) {
+            case REPLACE -> "`replace member` would " + work + " for " + hosts;
+            case RECOVER -> "`recover cluster` would " + work + " from " + hosts;
+            case RESTORE ->
+                "`restore cluster` would " + work
+                        + seen.snapshot()
+                                .map(newest -> " from " + newest.fileName())
+                                .orElse("");
+        };
+    }
+
+    private String about(String words) {
+        return "drill of " + seen.name() + ": " + words;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.quorate.deploy.check;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.engine.FireDrill;
+import dev.quorate.core.engine.Lineages;
+import dev.quorate.core.engine.Overlap;
+import dev.quorate.core.engine.Overlaps;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.Resolver;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.runbooks.Runbooks;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The part of `quorate check` that looks at clusters as the bot does: the fire drill of each, and then whether two
+/// entries are one etcd.
+public final class Drills {
+    private static final Logger LOG = LoggerFactory.getLogger(Drills.class);
+
+    private final Configuration configuration;
+    private final Resolver resolver;
+    private final FireDrill drill;
+    private final Overlaps overlaps;
+    private final Map<ClusterName, Lineage> lineages;
+    private final Map<ClusterName, Overlaps.Looked> looked = new ConcurrentHashMap<>();
+
+    public Drills(Configuration configuration, Resolver resolver, Clock clock) {
+        this.configuration = configuration;
+        this.resolver = resolver;
+        drill = new FireDrill(Runbooks.all(), StoreFindings.disk(configuration.store()), clock);
+        overlaps = new Overlaps(clock);
+        lineages = lineages(configuration);
+    }
+
+    /// A store that is missing or cannot be read has a finding of its own.
+    private static Map<ClusterName, Lineage> lineages(Configuration configuration) {
+        try (var journal = OpenStore.forReading(configuration.store())) {
+            var recorded = new Lineages(journal);
+            return configuration.clusters().stream()
+                    .collect(Collectors.toMap(one -> one.inventory().name(), one -> recorded.of(one.inventory())));
+        } catch (JournalException e) {
+            LOG.debug("the drill goes without the record", e);
+            return Map.of();
+        }
+    }
+
+    public List<Finding> of(ConnectedCluster connected) throws InterruptedException {
+        var cluster = connected.watched(resolver);
+        var seen = drill.look(cluster);
+        looked.put(seen.name(), new Overlaps.Looked(cluster, Overlaps.entry(cluster, seen)));
+        return new DrillFindings(seen).of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name()))));
+    }
+
+    /// Compares the clusters that have been drilled.
+    public List<Finding> doubles() throws InterruptedException {
+        var all = configuration.clusters().stream()
+                .flatMap(cluster ->
+                        Stream.ofNullable(looked.get(cluster.inventory().name())))
+                .toList();
+        return overlaps.among(all).stream().map(Drills::finding).toList();
+    }
+
+    private static Finding finding(Overlaps.Pair pair) {
+        return pair.overlap() instanceof Overlap.Same(var why)
+                ? Finding.fail(
+                        "cluster " + pair.later() + ": it is the same etcd as " + pair.earlier() + "; " + why,
+                        "keep one entry, with the rooms of both; or correct the endpoints")
+                : Finding.warn(
+                        "cluster " + pair.later() + ": I cannot tell it from " + pair.earlier()
+                                + ", which has the same id, leader and revision, so they run one after the other",
+                        "if they are one etcd, keep one entry; if not, `ssh` for both tells them apart");
+    }
+}
