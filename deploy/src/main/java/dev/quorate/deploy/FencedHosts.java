@@ -1,6 +1,7 @@
 package dev.quorate.deploy;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
@@ -47,6 +48,11 @@ record FencedHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
     @Override
     public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return hosts.readLogInUse(host, dataDirectory, deadline);
+    }
+
+    @Override
+    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return hosts.readSetAside(host, directory, deadline);
     }
 
     @Override

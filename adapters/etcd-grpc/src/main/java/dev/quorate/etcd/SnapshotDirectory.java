@@ -23,6 +23,7 @@ final class SnapshotDirectory {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
 
     private final Path directory;
+    private final SnapshotAlarms alarms = new SnapshotAlarms();
 
     SnapshotDirectory(Path directory) {
         this.directory = directory.toAbsolutePath();
@@ -53,6 +54,7 @@ final class SnapshotDirectory {
             return files.filter(file -> isName(file.getFileName().toString()))
                     .map(SnapshotMetadata::of)
                     .flatMap(Optional::stream)
+                    .map(alarms::added)
                     .sorted(Comparator.comparing(Snapshot::at).reversed())
                     .toList();
         } catch (IOException e) {

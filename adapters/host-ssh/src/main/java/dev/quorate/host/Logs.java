@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.LogRead.Damaged;
@@ -51,6 +52,16 @@ final class Logs {
     /// Returns empty if the log is in use, damaged or unreachable.
     Optional<WalTail> tail(Address host, SshConnection link, String directory, Deadline deadline) {
         return settle(Use.STOPPED, host, link, directory, deadline).tail();
+    }
+
+    /// Reads a database without its log. Returns empty if it is missing, damaged or out of reach.
+    static Optional<DatabaseEnd> database(SshConnection link, String file, Deadline deadline) {
+        var stream = new LogStream();
+        return ScriptArguments.isPath(file)
+                        && link.run(Command.asked(stream.questions(), Script.DATABASE_END, file), stream, deadline)
+                                instanceof Answer.Exited
+                ? stream.database()
+                : Optional.empty();
     }
 
     private Settled settle(Use use, Address host, SshConnection link, String directory, Deadline deadline) {

@@ -25,6 +25,7 @@ enum Script {
     RESTORE_DATA("restore-data", "on-data"),
     TRY("try", List.of("on-data")),
     LOG_END("log-end"),
+    DATABASE_END("database-end"),
     READ_AHEAD("read-ahead"),
     FOLLOW("follow", "containers"),
     /// This fragment runs before each action, never alone.
@@ -79,7 +80,7 @@ enum Script {
                     ENABLE,
                     RECEIVE_SNAPSHOT,
                     RESTORE_DATA -> true;
-            case LOOK, TRY, LOG_END, READ_AHEAD, FOLLOW, READY, AFTER_ACT -> false;
+            case LOOK, TRY, LOG_END, DATABASE_END, READ_AHEAD, FOLLOW, READY, AFTER_ACT -> false;
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
@@ -86,6 +87,11 @@ public final class SshHosts implements HostPort, AutoCloseable {
     public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return new Logs(redaction, look.walDirectory(host))
                 .read(Logs.Use.ANY, host, link(host), dataDirectory, Deadline.in(deadline));
+    }
+
+    @Override
+    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return Logs.database(link(host), directory + "/snap/db", Deadline.in(deadline));
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Optional;
 /// One look at one cluster: each endpoint, each host, and the verified snapshots, newest first. All views were taken
 /// in parallel and carry their own evidence. `at` is when the look began. `hashes` holds the members' data hashes, if
 /// they were requested. `before` is how far the data went in an earlier look, `lineage` what else is known of its past.
+/// `aside` holds the data that lies set aside, if it was read.
 public record ClusterState(
         ClusterName name,
         Instant at,
@@ -16,7 +17,8 @@ public record ClusterState(
         List<Snapshot> snapshots,
         Map<MemberId, DataHash> hashes,
         Optional<Sighting> before,
-        Lineage lineage) {
+        Lineage lineage,
+        List<AsideCopy> aside) {
     public ClusterState(
             ClusterName name,
             Instant at,
@@ -25,7 +27,7 @@ public record ClusterState(
             List<Snapshot> snapshots,
             Map<MemberId, DataHash> hashes,
             Optional<Sighting> before) {
-        this(name, at, endpoints, hosts, snapshots, hashes, before, Lineage.UNKNOWN);
+        this(name, at, endpoints, hosts, snapshots, hashes, before, Lineage.UNKNOWN, List.of());
     }
 
     public ClusterState(
@@ -52,6 +54,7 @@ public record ClusterState(
         endpoints = List.copyOf(endpoints);
         hosts = List.copyOf(hosts);
         snapshots = List.copyOf(snapshots);
+        aside = List.copyOf(aside);
     }
 
     /// The newest verified snapshot.
@@ -108,25 +111,38 @@ public record ClusterState(
         var views = hosts.stream()
                 .map(old -> old.address().equals(later.address()) ? later : old)
                 .toList();
-        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before, lineage);
+        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before, lineage, aside);
     }
 
     /// Returns a copy with the hashes that these members reported.
     public ClusterState with(Map<MemberId, DataHash> told) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before, lineage);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before, lineage, aside);
     }
 
     public ClusterState with(Optional<Sighting> earlier) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier, lineage);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier, lineage, aside);
+    }
+
+    public ClusterState beside(List<AsideCopy> found) {
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, found);
+    }
+
+    /// Whether this host holds a log from before a restore, while the restored cluster serves. It can never rejoin.
+    public boolean holdsOutdatedLog(Address host) {
+        return health() instanceof ClusterHealth.Clear clear
+                && host(host)
+                        .flatMap(Lineage::logOn)
+                        .filter(id -> lineage.supersedes(clear.id(), id))
+                        .isPresent();
     }
 
     public ClusterState with(Lineage known) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known, aside);
     }
 
     /// Returns a copy with newer views of the endpoints.
     public ClusterState with(List<EndpointView> later) {
-        return new ClusterState(name, at, later, hosts, snapshots, hashes, before, lineage);
+        return new ClusterState(name, at, later, hosts, snapshots, hashes, before, lineage, aside);
     }
 
     public Fingerprint fingerprint() {

@@ -79,7 +79,9 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     private Standing atAnyTime(Address host) {
-        return data(host).map(this::standing).orElseGet(Unread::new);
+        return data(host)
+                .map(data -> standing(seen.host(host).orElseThrow(), data))
+                .orElseGet(Unread::new);
     }
 
     /// The time of a host's view is when it was complete; that of an endpoint's is when the question was sent.
@@ -110,11 +112,9 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
                 .toList();
     }
 
-    /// Returns an earlier sighting of this cluster if its revision was higher than the current one.
+    /// Returns an earlier sighting of this cluster if its revision was higher, or its id a later one.
     public Optional<Sighting> lost() {
-        return seen.before()
-                .filter(then -> !then.at().isAfter(seen.at()))
-                .filter(then -> then.cluster().equals(cluster.id()) && then.revision() > cluster.revision());
+        return seen.before().filter(then -> !then.at().isAfter(seen.at())).filter(new OtherId(seen, cluster)::hasLost);
     }
 
     public static boolean isUnique(Standing standing) {
@@ -148,9 +148,13 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return standing(host) instanceof Apart(var why) ? both + ", and " + why : both;
     }
 
-    private Standing standing(DataDirectory data) {
-        if (data.wal().filter(wal -> wal.cluster().equals(cluster.id())).isEmpty()) {
+    private Standing standing(HostView host, DataDirectory data) {
+        if (data.wal().isEmpty()) {
             return new Covered();
+        }
+        var id = data.wal().get().cluster();
+        if (!id.equals(cluster.id())) {
+            return new OtherId(seen, cluster).standing(host, data, id, isOlderThanAllOthers(data));
         }
         if (data.end().isEmpty() && data.database().isEmpty()) {
             return data.damaged() ? new Ruined() : new Unread();

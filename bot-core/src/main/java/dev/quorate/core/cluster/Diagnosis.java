@@ -85,7 +85,8 @@ public record Diagnosis(String why, String cure) {
     private static boolean isCovered(ClusterState seen, HostView.Reached host) {
         return seen.health() instanceof ClusterHealth.Clear health
                 && host.facts().data().flatMap(HostView.DataDirectory::end).isPresent()
-                && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered;
+                && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered
+                && !seen.holdsOutdatedLog(host.address());
     }
 
     /// The disk under the data directory is not mounted.

@@ -27,14 +27,19 @@ public record KeptCopies(ClusterState seen) {
                 .toList();
     }
 
-    /// Lists each set-aside directory with its host. A look does not read them; the run that set one aside recorded
-    /// how far its data goes.
+    /// Lists each set-aside directory with its host.
     public List<String> setAside() {
         return seen.hosts().stream()
-                .flatMap(host -> host.seen().flatMap(HostView.Facts::data).stream()
-                        .flatMap(data -> data.entries().stream()
-                                .filter(name -> name.startsWith("member.") && !name.endsWith(".sha256"))
-                                .map(name -> data.path() + "/" + name + " on " + host.address())))
+                .flatMap(host -> pathsOn(host).stream().map(path -> path + " on " + host.address()))
+                .toList();
+    }
+
+    /// The `member` directories that were set aside or copied on this host.
+    public static List<String> pathsOn(HostView host) {
+        return host.seen().flatMap(HostView.Facts::data).stream()
+                .flatMap(data -> data.entries().stream()
+                        .filter(name -> name.startsWith("member.") && !name.endsWith(".sha256"))
+                        .map(name -> data.path() + "/" + name))
                 .toList();
     }
 
@@ -46,6 +51,15 @@ public record KeptCopies(ClusterState seen) {
                 .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.time(snapshot.at(), seen)
                         + " has revision " + snapshot.revision() + ": `restore cluster from " + snapshot.fileName()
                         + "` may lose less"));
+        seen.aside().stream()
+                .filter(copy -> copy.revision() > revision)
+                .max(Comparator.comparingLong(AsideCopy::revision))
+                .ifPresent(copy ->
+                        warnings.add(start + copy.path() + " on " + copy.host() + " has revision " + copy.revision()
+                                + ". To go on from that instead, stop etcd on every host and rename each `member`"
+                                + " directory that is there. Then rename that copy to `member`, and ask `recover"
+                                + " cluster from "
+                                + copy.host() + "`"));
         seen.before()
                 .filter(then -> then.revision() > revision)
                 .ifPresent(then ->

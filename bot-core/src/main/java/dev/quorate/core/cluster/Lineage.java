@@ -54,11 +54,6 @@ public record Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set
         return knows(earlier) && had.lastIndexOf(earlier) < had.indexOf(later);
     }
 
-    /// Whether the cluster has had this id, and has moved on to another one.
-    public boolean isPast(ClusterId id) {
-        return had.contains(id) && had.stream().anyMatch(other -> supersedes(other, id));
-    }
-
     /// Adds the ids that the static lists of its hosts give. The record need not have them: the list may have been
     /// rewritten, or the cluster restored before the bot first saw it.
     public Lineage withFoundersIn(ClusterState seen) {

@@ -130,7 +130,8 @@ final class Asks {
                                 new TypedNames(queue.cluster().names(), seen).in(wanted.slots()),
                                 wanted.reason(),
                                 asker),
-                        new Hashes(queue.cluster(), parts.clock()).before(runbook, remembered)),
+                        new Hashes(queue.cluster(), parts.clock())
+                                .before(runbook, new AsideCopies(queue.cluster().hosts()).in(remembered))),
                 remembered);
         var tried = planned instanceof Plan plan
                 ? new Trials(queue.cluster().etcd(), queue.cluster().hosts())

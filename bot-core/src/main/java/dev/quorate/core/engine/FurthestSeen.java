@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Sightings;
@@ -15,8 +16,8 @@ record FurthestSeen(Sightings sightings, Lineages lineages) {
     /// Adds the cluster's past to the look. If the look goes further, it becomes the stored sighting.
     ClusterState in(ClusterState seen, Inventory cluster) {
         var runs = lineages.runs(seen.name());
-        var before = before(sightings.last(seen.name()), runs);
         var recorded = Lineages.of(runs, cluster.id());
+        var before = before(sightings.last(seen.name()), runs, recorded);
         var lineage = before.map(recorded::with).orElse(recorded);
         var known = seen.with(before)
                 .with(sightings
@@ -42,15 +43,18 @@ record FurthestSeen(Sightings sightings, Lineages lineages) {
 
     /// After a recovery or a restore, earlier sightings are void. A restore is a sighting itself: it has proven its id
     /// and its revision.
-    private static Optional<Sighting> before(Optional<Sighting> stored, List<PastRun> runs) {
+    private static Optional<Sighting> before(Optional<Sighting> stored, List<PastRun> runs, Lineage lineage) {
         var latest = runs.reversed().stream().filter(PastRun::startsOver).findFirst();
-        return stored.filter(then -> latest.filter(run -> voids(run, then)).isEmpty())
+        return stored.filter(
+                        then -> latest.filter(run -> voids(run, then, lineage)).isEmpty())
                 .or(() -> latest.filter(run -> run.kind() == PastRun.Kind.RESTORE)
                         .map(run -> new Sighting(run.id(), run.revision(), 0, run.at())));
     }
 
-    private static boolean voids(PastRun run, Sighting then) {
-        return run.at().isAfter(then.at())
-                && !(run.kind() == PastRun.Kind.RESTORE && run.id().equals(then.cluster()));
+    private static boolean voids(PastRun run, Sighting then, Lineage lineage) {
+        var isEarlier = run.at().isAfter(then.at());
+        return run.kind() == PastRun.Kind.RESTORE
+                ? !run.id().equals(then.cluster()) && (isEarlier || lineage.supersedes(run.id(), then.cluster()))
+                : isEarlier;
     }
 }

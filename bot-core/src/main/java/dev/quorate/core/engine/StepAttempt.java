@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
@@ -68,9 +69,17 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Whether it is done. A proof counts only from the cluster that was approved.
     Verdict proof(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear && !clear.id().equals(plan.clusterId())
+        return seen.health() instanceof ClusterHealth.Clear clear && !isApproved(clear.id())
                 ? Verdict.never("the endpoints answer as cluster " + clear.id() + " now, not as " + plan.clusterId())
                 : proof().on(seen);
+    }
+
+    /// A recovery may begin by stopping members that answer under another id than the one whose data it brings back.
+    private boolean isApproved(ClusterId id) {
+        return id.equals(plan.clusterId())
+                || (id.hex().equals(plan.fingerprint().facts().get("cluster"))
+                        && plan.steps().subList(0, mark.step()).stream()
+                                .noneMatch(step -> step.effects().quorum() instanceof Change.StandAlone));
     }
 
     private Check proof() {

@@ -3,6 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
 import java.util.ArrayList;
@@ -29,6 +30,12 @@ final class DataText {
             lines.add("  NEXT     keep etcd stopped on " + host
                     + ", replace and remove nobody, and ask `recover cluster from " + host + "`");
         });
+        seen.hosts().stream()
+                .map(HostView::address)
+                .filter(seen::holdsOutdatedLog)
+                .filter(host -> clear.members().stream().anyMatch(member -> member.isAt(host)))
+                .forEach(host -> lines.add("  NEXT     " + host
+                        + " holds data from before a restore and cannot rejoin: ask `replace member " + host + "`"));
         return lines;
     }
 
@@ -50,6 +57,10 @@ final class DataText {
                 .toList();
         return "revision was " + then.revision() + " at " + copies.time(then.at()) + " and is "
                 + copies.cluster().revision() + " now"
+                + (then.cluster().equals(copies.cluster().id())
+                        ? ""
+                        : "; it was cluster " + then.cluster() + " then, and is back at the earlier id "
+                                + copies.cluster().id())
                 + (kept.isEmpty() ? "; I know of no snapshot that has more" : "; look at " + String.join(", ", kept));
     }
 

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,13 @@ public sealed interface RecoveryCheck extends Check {
                     : Looking.clearly(seen, health -> byAnswers(new Copies(seen, health)));
         }
 
+        /// Members under another cluster id have none of this data, whatever their revision.
         private Verdict byAnswers(Copies copies) {
+            var log = copies.seen().host(host).flatMap(Lineage::logOn);
+            if (log.filter(id -> !id.equals(copies.cluster().id())).isPresent()) {
+                return Verdict.holds(host + " holds data of cluster " + log.get() + ", and the others answer as "
+                        + copies.cluster().id());
+            }
             return switch (copies.standing(host)) {
                 case Copies.Further _, Copies.Apart _ -> Verdict.holds(copies.words(host));
                 case Copies.Covered _, Copies.Ruined _, Copies.Unsure _ ->

@@ -1,6 +1,7 @@
 package dev.quorate.core.port;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
@@ -32,6 +33,11 @@ public interface HostPort {
     /// Entries that are just being written may be missing.
     default LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return readLog(host, dataDirectory, deadline);
+    }
+
+    /// Reads the database in a `member` directory that was set aside. Returns empty if it cannot be read.
+    default Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return Optional.empty();
     }
 
     /// Has the host read a member's database into its page cache. Changes nothing; a failure only costs time

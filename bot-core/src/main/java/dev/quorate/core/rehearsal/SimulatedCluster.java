@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostFocus;
@@ -328,6 +329,11 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
                         copy.end(),
                         Optional.of(copy.database()).filter(_ -> world.version.generation() == Generation.V3)))
                 .orElseGet(() -> hosts.readLog(address, dataDirectory));
+    }
+
+    @Override
+    public synchronized Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return hosts.readSetAside(host, directory);
     }
 
     @Override

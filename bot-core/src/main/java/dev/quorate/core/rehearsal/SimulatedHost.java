@@ -118,6 +118,11 @@ final class SimulatedHost {
                 || entries.contains(PROXY + "." + suffix);
     }
 
+    /// The member whose log lies set aside in this directory.
+    Optional<MemberId> logIn(String directory) {
+        return Optional.ofNullable(aside.get(directory.replace(DATA + "/member.", "")));
+    }
+
     void setAside(String suffix) {
         log.ifPresent(id -> aside.put(suffix, id));
         log = Optional.empty();

@@ -1,6 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -62,6 +63,12 @@ final class SimulatedHosts {
         return reached(address)
                 .map(host -> host.readLog(dataDirectory, world.raft))
                 .orElseGet(() -> new LogRead.NotRead(noRoute(address) + ". Bring the host up."));
+    }
+
+    Optional<DatabaseEnd> readSetAside(Address address, String directory) {
+        return reached(address)
+                .flatMap(host -> host.logIn(directory))
+                .map(member -> world.raft.copy(member).database());
     }
 
     /// An unreachable host sends no lines.

@@ -73,6 +73,11 @@ public final class RestartMember implements Runbook {
 
     private static Planned planOn(PlanContext now, Member member, EtcdHost place, Refusals refusals) {
         var guards = new HostGuards(refusals, now.seen(), place);
+        if (now.seen().holdsOutdatedLog(place.address())) {
+            return refusals.no(
+                    place.address() + " holds data from before a restore. It can never rejoin with that.",
+                    "Ask `replace member " + place.address() + "`, which sets that data aside.");
+        }
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
                 .or(guards::unit)

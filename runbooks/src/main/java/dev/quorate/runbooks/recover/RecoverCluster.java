@@ -110,6 +110,15 @@ public final class RecoverCluster implements Runbook {
         var chosen = survivors.stream()
                 .filter(one -> one.place().address().equals(named.getFirst()))
                 .findFirst();
+        if (chosen.isEmpty()
+                && cluster.holders().stream()
+                        .anyMatch(one -> one.place().address().equals(named.getFirst()))) {
+            var best = survivors.getFirst();
+            return refusals.no(
+                    "What " + named.getFirst() + " holds is empty or from before a restore. " + best.holds()
+                            + " of cluster " + best.log().cluster() + ".",
+                    "Ask `recover cluster from " + best.place().address() + "`.");
+        }
         if (chosen.isEmpty()) {
             return refusals.no(
                     named.getFirst() + " holds no data of a member.",

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Snapshot;
@@ -62,6 +63,7 @@ record RevisionJump(LostCluster cluster, Snapshot snapshot, Version etcd) {
         return Stream.of(
                         Stream.of(snapshot.revision(), seen.lineage().reached()),
                         seen.snapshots().stream().map(Snapshot::revision),
+                        seen.aside().stream().map(AsideCopy::revision),
                         seen.answered().stream().map(view -> view.status().revision()),
                         seen.hosts().stream()
                                 .flatMap(host ->

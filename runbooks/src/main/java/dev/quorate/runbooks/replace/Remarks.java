@@ -59,6 +59,12 @@ final class Remarks {
     /// Says whether a manual start would be enough. An old copy of the data that was put back lacks entries that the
     /// member acknowledged. etcd relies on those, so it exits or loses writes.
     private static Optional<String> starting(Copies copies, EtcdHost place, HostView.DataDirectory data) {
+        if (copies.seen().holdsOutdatedLog(place.address())) {
+            return Optional.of("its data is from before a restore"
+                    + data.database()
+                            .map(stored -> ", at revision " + stored.revision())
+                            .orElse("") + ", so it can never rejoin; that data is set aside");
+        }
         var log = data.end().filter(_ -> copies.standing(place.address()) instanceof Copies.Covered);
         if (place.unit().crashLoops()) {
             return log.map(end -> "it exits at each start, and its log ends at index " + end.index()

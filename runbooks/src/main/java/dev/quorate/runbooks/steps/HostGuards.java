@@ -181,11 +181,11 @@ public final class HostGuards {
                                 + " and the unit's advertise-client-urls agree, then ask again."));
     }
 
-    /// Checks that an existing log belongs to this member.
+    /// Checks that an existing log belongs to this member, or was given up by a restore.
     public Optional<Refusal> logOf(MemberId member, ClusterId cluster) {
         var expected = new HostView.WalIdentity(member, cluster);
         return usedLog()
-                .filter(wal -> !wal.equals(expected))
+                .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()))
                 .map(wal -> refusals.no(
                         holdsLogOf(wal) + ", not of member " + member + ": a wrong host, a wrong disk or an old copy.",
                         "Find out whose data this is before anybody touches it."));

@@ -90,6 +90,7 @@ public record SimplerRemedies(Refusals refusals, ClusterState seen) {
         return refusals.because(
                 unit.activeState().equals("inactive")
                         && !unit.masked()
+                        && !seen.holdsOutdatedLog(place.address())
                         && STOPPED.contains(symptoms.result())
                         && symptoms.lastLines().stream().noneMatch(line -> line.contains("panic"))
                         && place.host()

@@ -6,16 +6,22 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
+import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.SceneFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A restore gives the cluster another id and other revisions, and the bot has to live with both.
@@ -124,6 +130,118 @@ class AfterRestoreTest {
             pins(bot, new ClusterId(0xb));
 
             assertThat(bot.refusal("alice", "save snapshot")).contains("and I know it as b.");
+        }
+    }
+
+    /// The static list and an old disk both bring the first id back. Without a jump its revision is even the higher
+    /// one.
+    @ParameterizedTest(name = "etcd {0}, back at revision {1}, {2} restores")
+    @CsvSource({"3.6.7, 1, 1", "3.6.7, 30, 2", "3.4.23, 1, 1", "3.4.23, 41, 1", "3.4.23, 900, 1"})
+    void two_that_come_back_under_the_first_id_do_not_outvote_the_restored_data(
+            String version, long revision, int restores) throws InterruptedException {
+        try (var bot = withSnapshot(version)) {
+            pins(bot, status(bot, 1).clusterId());
+            for (var done = 0; done < restores; done++) {
+                restores(bot);
+            }
+            var restored = status(bot, 1);
+            bot.cluster.comeBackAt(revision, List.of(2, 3));
+            bot.dieAndReturn();
+
+            assertThat(bot.answer("alice", "health"))
+                    .contains(
+                            "10.0.1.1 has data that the cluster lacks",
+                            "ask `recover cluster from 10.0.1.1`",
+                            "revision was " + restored.revision());
+            assertThat(bot.refusal("alice", "replace member 10.0.1.1")).contains("`recover cluster from 10.0.1.1`");
+            assertThat(bot.refusal("alice", RESTORE)).contains("`recover cluster from 10.0.1.1`");
+            finishes(bot, "recover cluster from 10.0.1.1");
+
+            assertThat(status(bot, 2).clusterId()).isEqualTo(restored.clusterId());
+            assertThat(status(bot, 2).revision()).isGreaterThanOrEqualTo(restored.revision());
+            assertThat(bot.answer("alice", "health")).doesNotContain("DATA");
+        }
+    }
+
+    @Test
+    void with_all_stopped_the_logs_of_the_first_id_give_way_to_the_restored_one() throws InterruptedException {
+        try (var bot = withSnapshot("3.4.23")) {
+            restores(bot);
+            var restored = status(bot, 1).clusterId();
+            bot.cluster.comeBackAt(900, List.of(2, 3));
+            ALL.forEach(bot.cluster::kill);
+
+            assertThat(bot.refusal("alice", "recover cluster from 10.0.1.2"))
+                    .contains("from before a restore", "`recover cluster from 10.0.1.1`");
+            finishes(bot, "recover cluster from 10.0.1.1");
+
+            assertThat(status(bot, 3).clusterId()).isEqualTo(restored);
+        }
+    }
+
+    @Test
+    void all_three_back_under_the_first_id_are_a_loss_though_nobody_has_looked_since_the_restore()
+            throws InterruptedException {
+        try (var bot = withSnapshot("3.6.7")) {
+            restores(bot);
+            bot.cluster.comeBackAt(1, ALL);
+
+            assertThat(bot.answer("alice", "health")).contains("revision was 1000000041");
+            assertThat(bot.answer("alice", "health")).contains("revision was 1000000041", "look at the snapshot");
+            assertThat(bot.refusal("alice", RESTORE)).contains("stop etcd on every member");
+            restores(bot);
+
+            assertThat(status(bot, 1).revision()).isGreaterThan(2_000_000_000);
+        }
+    }
+
+    @Test
+    void a_member_that_returns_with_its_data_from_before_the_restore_is_replaced() throws InterruptedException {
+        try (var bot = withSnapshot("3.4.23")) {
+            var old = bot.cluster.memberOn(3);
+            restores(bot);
+            bot.cluster.swapDisk(3, old);
+
+            assertThat(bot.answer("alice", "health"))
+                    .doesNotContain("lacks", "restart member")
+                    .contains("replace member 10.0.1.3");
+            assertThat(bot.answer("alice", "preview replace member 10.0.1.3")).contains("from before a restore");
+            finishes(bot, "replace member 10.0.1.3");
+        }
+    }
+
+    /// Hosts that are disabled and have their data set aside look like members that were removed.
+    @Test
+    void hosts_that_a_restore_left_disabled_are_still_the_hosts_of_the_cluster() {
+        var scene = SceneFactory.OLD.loneSurvivor(3).snapshot(RestoreTest.snapshot(20_512));
+        for (var number : ALL) {
+            scene = scene.host(number, host -> {
+                Flavor.idle(host);
+                host.wiped();
+                host.enablement = "disabled";
+                host.entries.add("member.quorate-20261121T000000Z");
+            });
+        }
+        var hosts = ALL.stream().map(number -> new Address("10.0.1." + number)).toList();
+        var seen = scene.state().with(new Lineage(List.of(), Set.of(), 0, Set.copyOf(hosts)));
+
+        assertThat(new LostCluster(scene.state()).memberHosts()).isEmpty();
+        assertThat(new LostCluster(seen).memberHosts()).isEqualTo(hosts);
+    }
+
+    @Test
+    void data_that_an_earlier_restore_set_aside_counts_on_the_card_and_for_the_jump() throws InterruptedException {
+        try (var bot = withSnapshot("3.6.7")) {
+            bot.cluster.comeBackAt(5_000_000_000L, ALL);
+            ALL.forEach(bot.cluster::kill);
+            var _ = bot.cluster.act(new Action.SetAside(new Address("10.0.1.1"), "/var/lib/etcd2", "old"), SOON);
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            ALL.forEach(bot.cluster::kill);
+
+            assertThat(bot.answer("alice", "preview " + RESTORE))
+                    .contains(
+                            "/var/lib/etcd2/member.old on 10.0.1.1 has revision 5000000000", "jump ahead to 6000000000")
+                    .doesNotContain("still has data");
         }
     }
 }

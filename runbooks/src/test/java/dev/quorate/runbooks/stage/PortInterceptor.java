@@ -2,6 +2,7 @@ package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -169,6 +170,11 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
         meddle(beforeReading);
         return cluster.readLogInUse(host, dataDirectory, deadline);
+    }
+
+    @Override
+    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return cluster.readSetAside(host, directory, deadline);
     }
 
     @Override
