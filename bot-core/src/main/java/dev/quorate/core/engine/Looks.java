@@ -27,6 +27,9 @@ final class Looks {
     /// Before a point of no return, every host must have been visited within this time.
     private static final Duration ALL_SEEN = Duration.ofSeconds(3);
 
+    /// How often a long wait visits every host.
+    private static final Duration ROUND = Duration.ofSeconds(5);
+
     private final Plan plan;
     private final Observer observer;
     private final DetailedLook closer;
@@ -82,6 +85,19 @@ final class Looks {
     /// their views from the last full look.
     ClusterState again() throws InterruptedException {
         return closer(latest.isPresent() && focus.isPresent() ? again(focus.get(), latest.get()) : atAll());
+    }
+
+    /// Queries all endpoints and visits all hosts.
+    ClusterState everywhere() throws InterruptedException {
+        return closer(atAll());
+    }
+
+    /// Like `again`, during a wait that has lasted since `since`. What it waits for may depend on another host, so a
+    /// long wait visits all of them from time to time.
+    ClusterState waiting(Duration since) throws InterruptedException {
+        return isWithin(ROUND, since) || visited.values().stream().allMatch(at -> isWithin(ROUND, at))
+                ? again()
+                : everywhere();
     }
 
     private ClusterState closer(ClusterState seen) throws InterruptedException {
@@ -163,7 +179,7 @@ final class Looks {
         return kept(observer.lookAround(after.view(), known), true);
     }
 
-    private ClusterState atAll() throws InterruptedException {
+    ClusterState atAll() throws InterruptedException {
         began = clock.elapsed();
         var seen = observer.look(plan.focus());
         seen.hosts().forEach(host -> visited.put(host.address(), clock.elapsed()));

@@ -33,6 +33,7 @@ final class Runner {
     private final Ledger ledger;
     private final Clock clock;
     private final StepRunner steps;
+    private final Halts halts;
     private final ApproverCheck approverCheck;
     private final Engine.Watched cluster;
     private final BooleanSupplier goingDown;
@@ -55,6 +56,7 @@ final class Runner {
         this.cluster = cluster;
         this.clock = clock;
         this.goingDown = goingDown;
+        this.halts = new Halts(run, ledger);
         this.steps = new StepRunner(permit.plan(), run, cluster, ledger, spool, clock, goingDown);
     }
 
@@ -79,7 +81,7 @@ final class Runner {
                             + " minute.");
         } catch (RuntimeException e) {
             LOG.error("run {} met a bug", run, e);
-            var _ = steps.needsPerson(
+            var _ = halts.needsPerson(
                     "Something in me broke (" + e.getClass().getSimpleName() + "); nothing more is done.");
         }
     }
@@ -99,7 +101,7 @@ final class Runner {
         if (!progress.touched()) {
             close(RunState.VOID, why + " Nothing was changed; ask again for a plan of what is there now.");
         } else {
-            var _ = steps.needsPerson(why + " `retry` looks again. " + HaltedRunText.of(progress));
+            var _ = halts.needsPerson(why + " `retry` looks again. " + HaltedRunText.of(progress));
         }
     }
 
@@ -122,11 +124,14 @@ final class Runner {
         }
         return switch (next) {
             case Next.Begin(var mark) -> mayBegin(progress, mark) && steps.begin(progress, mark);
-            case Next.Prove(var mark) -> steps.prove(mark);
+            case Next.Prove(var mark) -> isRetry(progress) ? steps.proveAgain(mark) : steps.prove(mark);
             case Next.FindOut(var mark) -> steps.findOut(mark);
             case Next.Stop _ -> {
                 ledger.append(
-                        run, new RunEvent.Stopped(HaltedRunText.of(progress) + HaltedRunText.ofFirstAbort(progress)));
+                        run,
+                        new RunEvent.Stopped(HaltedRunText.of(progress)
+                                + HaltedRunText.ofKubelets(progress)
+                                + HaltedRunText.ofFirstAbort(progress)));
                 yield false;
             }
             case Next.Ask(var mark)
@@ -134,8 +139,7 @@ final class Runner {
                 ledger.append(run, new RunEvent.AbortAsked(MYSELF));
                 yield true;
             }
-            case Next.Ask(var mark) ->
-                steps.needsPerson(mark + " failed: " + progress.last() + ". " + HaltedRunText.of(progress));
+            case Next.Ask _ -> steps.ask(progress);
             case Next.Finish _ ->
                 close(RunState.DONE, Summary.done(progress, ledger.journal().entries(run), clock.now()));
             case Next.GiveUp _ ->
@@ -177,6 +181,11 @@ final class Runner {
     private ClusterState withData() throws InterruptedException {
         return new StoredData(cluster, clock)
                 .in(new Observer(cluster, clock).look(permit.plan().focus()));
+    }
+
+    private boolean isRetry(Progress progress) {
+        return progress.sequence() == passed
+                && ledger.journal().entries(run).getLast().event() instanceof RunEvent.RetryAsked;
     }
 
     /// Reports members that must not be started now: undoing steps may leave a majority that lacks data which another

@@ -3,9 +3,8 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Quorum;
-import dev.quorate.core.notice.DriftText;
-import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
@@ -17,9 +16,9 @@ import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.Reboot;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
-import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +50,11 @@ final class StepRunner implements AutoCloseable {
     private final ActionExecutor executor;
     private final TrialGate trials;
     private final HostLogRecorder hostLog;
+    private final Comeback comeback;
+    private final Reboots reboots;
+    private final Halts halts;
+    /// Whether the check that has just failed will not hold by waiting.
+    private boolean hopeless;
     /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
     private Optional<Polling> unready = Optional.empty();
 
@@ -71,18 +75,21 @@ final class StepRunner implements AutoCloseable {
         this.executor = new ActionExecutor(cluster);
         this.trials = new TrialGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
         this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, spool);
+        this.halts = new Halts(run, ledger);
+        this.comeback = new Comeback(clock, how -> tell(ledger.progress(run).mark(), how));
+        this.reboots = new Reboots(plan, run, ledger, looks, executor, clock);
     }
 
     /// Begins a step that has not been attempted yet.
     boolean begin(Progress progress, Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
         var seen = settled(progress, mark);
+        if (Reboots.areIn(progress, seen)) {
+            return afterReboot(mark);
+        }
         var strange = Drift.of(progress, seen.fingerprint());
         if (!strange.isEmpty()) {
-            return halt(
-                    progress,
-                    "The cluster is not the one that was approved: " + DriftText.of(strange, progress.baseline())
-                            + ".");
+            return isHeldBack() || halts.drifted(progress, seen, strange);
         }
         if (attempt.isNothing()) {
             return verified(mark, "nothing to take back", seen, true);
@@ -96,11 +103,12 @@ final class StepRunner implements AutoCloseable {
     private boolean change(Progress progress, StepAttempt attempt, ClusterState seen) throws InterruptedException {
         var objection = attempt.objection(seen);
         if (objection.isPresent()) {
-            return refused(progress, attempt.mark(), objection.get());
+            return reboots.movesLeadAgain(progress, seen)
+                    || waitsForReturn(seen)
+                    || refused(progress, attempt.mark(), objection.get(), false);
         }
-        if (!attempt.mark().isBack()
-                && attempt.step().before().on(seen) instanceof Verdict.Not(var why, var hopeless)) {
-            return (!hopeless && pauseForRetry()) || refused(progress, attempt.mark(), why);
+        if (!attempt.mark().isBack() && Reboot.beforeNext(progress, seen) instanceof Verdict.Not(var why, var never)) {
+            return (never ? hasRebooted() : pauseForRetry(seen)) || refused(progress, attempt.mark(), why, never);
         }
         if (trials.isDue(attempt.mark())) {
             return tryNeeds(progress, attempt.mark(), seen);
@@ -112,25 +120,66 @@ final class StepRunner implements AutoCloseable {
     private boolean tryNeeds(Progress progress, Mark mark, ClusterState seen) throws InterruptedException {
         var readiness = trials.tryFrom(mark, seen);
         var why = "the plan could not finish. " + readiness.causes() + " " + readiness.cures();
-        return readiness.isReady() || refused(progress, mark, why.substring(0, why.length() - 1));
+        return readiness.isReady()
+                || waitsForReturn(looks.atAll())
+                || refused(progress, mark, why.substring(0, why.length() - 1), false);
     }
 
     /// Pauses so that the run loop retries with a new look at all objections to the step. Returns false once the time
     /// for that is up.
-    private boolean pauseForRetry() throws InterruptedException {
+    private boolean pauseForRetry(ClusterState seen) throws InterruptedException {
         var wait = unready.orElseGet(() -> new Polling(clock, BEFORE));
         unready = Optional.of(wait);
         if (!wait.more()) {
-            return false;
+            return waitsForReturn(seen);
         }
         wait.pause();
         looks.outdate();
         return true;
     }
 
+    /// Pauses if the obstacle in this look may come from a host that is away or has rebooted.
+    private boolean waitsForReturn(ClusterState seen) throws InterruptedException {
+        if (hasRebooted()) {
+            return true;
+        }
+        if (!comeback.lasts(ledger.progress(run), seen)) {
+            return false;
+        }
+        clock.pause(Comeback.PAUSE);
+        looks.outdate();
+        return true;
+    }
+
+    /// Visits all hosts, because a reboot of any of them may be why a step fails.
+    private boolean hasRebooted() throws InterruptedException {
+        var progress = ledger.progress(run);
+        return !progress.mark().isBack() && Reboots.areIn(progress, looks.everywhere());
+    }
+
+    private boolean afterReboot(Mark mark) throws InterruptedException {
+        hostLog.end(mark);
+        var progress = ledger.progress(run);
+        return switch (reboots.putBack(progress, comeback)) {
+            case Reboots.Onward _ -> true;
+            case Reboots.Stuck(var why) -> halts.halt(progress, why);
+        };
+    }
+
     /// A look takes time, and somebody may have said stop meanwhile. The run loop then halts on its next iteration.
     private boolean isHeldBack() {
         return goingDown.getAsBoolean() || ledger.progress(run).stopAsked();
+    }
+
+    /// After `retry`, a unit that has ended for good since its start is started again. Waiting would not bring it up.
+    boolean proveAgain(Mark mark) throws InterruptedException {
+        var effects = moveTo(mark).action().effects();
+        var seen = looks.again();
+        var ended = effects.starts()
+                .flatMap(_ -> effects.host())
+                .flatMap(seen::unit)
+                .filter(UnitFacts::stopped);
+        return ended.isPresent() ? go(new RunEvent.NotDone(mark, ended.get().name() + " is not running")) : prove(mark);
     }
 
     /// Waits for the proof after the action, and follows the host's journal meanwhile if the step calls for it.
@@ -139,8 +188,9 @@ final class StepRunner implements AutoCloseable {
         var step = attempt.step();
         hostLog.listen(mark, step.action());
         Optional<StepTimeout> begun = Optional.empty();
+        var since = clock.elapsed();
         while (true) {
-            var seen = looks.again();
+            var seen = looks.waiting(since);
             var wait = begun.orElseGet(() -> new StepTimeout(step, seen, clock, how -> tell(mark, how)));
             begun = Optional.of(wait);
             hostLog.flush(mark);
@@ -148,14 +198,21 @@ final class StepRunner implements AutoCloseable {
                 case Verdict.Holds(var words) -> {
                     return verified(mark, words, seen, false);
                 }
-                case Verdict.Not(var why, var hopeless) -> {
+                case Verdict.Not(var why, var never) -> {
                     // A step that only looks leaves nothing half done, even after an hour's wait for a learner.
                     if (attempt.isLook() ? isHeldBack() : goingDown.getAsBoolean()) {
                         return true;
                     }
-                    if (hopeless || !wait.more(seen)) {
+                    var progress = ledger.progress(run);
+                    var patient = comeback.lasts(progress, seen) && !progress.stopAsked();
+                    var over = never || (!wait.more(seen) && !patient);
+                    if (Reboots.areIn(progress, seen) || (over && hasRebooted())) {
+                        return afterReboot(mark);
+                    }
+                    if (over) {
                         hostLog.end(mark);
-                        var late = hopeless ? why : why + wait.words();
+                        hopeless = never;
+                        var late = never ? why : why + wait.words();
                         return go(new RunEvent.Failed(mark, late, step.changes()));
                     }
                 }
@@ -169,19 +226,24 @@ final class StepRunner implements AutoCloseable {
     boolean findOut(Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
         var wait = new Polling(clock, TIMEOUT);
+        var since = clock.elapsed();
         Optional<Duration> clearSince = Optional.empty();
         while (true) {
-            var seen = looks.again();
+            var seen = looks.waiting(since);
             switch (attempt.proof(seen)) {
                 case Verdict.Holds(var words) -> {
                     return verified(mark, words, seen, false);
                 }
                 case Verdict.Not(var why, _) -> {
+                    var progress = ledger.progress(run);
+                    if (Reboots.areIn(progress, seen)) {
+                        return afterReboot(mark);
+                    }
                     clearSince = attempt.canBeSeen(seen)
                             ? clearSince.or(() -> Optional.of(clock.elapsed()))
                             : Optional.empty();
                     if (clearSince
-                            .filter(since -> clock.elapsed().compareTo(since.plus(attempt.barrier(seen))) >= 0)
+                            .filter(clear -> clock.elapsed().compareTo(clear.plus(attempt.barrier(seen))) >= 0)
                             .isPresent()) {
                         var started = attempt.started(seen);
                         return started.isPresent()
@@ -191,8 +253,8 @@ final class StepRunner implements AutoCloseable {
                     if (goingDown.getAsBoolean()) {
                         return true;
                     }
-                    if (!wait.more()) {
-                        return needsPerson("Nobody can tell whether " + mark + " happened: " + why + ".");
+                    if (!comeback.lasts(progress, seen) && !wait.more()) {
+                        return halts.needsPerson("Nobody can tell whether " + mark + " happened: " + why + ".");
                     }
                 }
             }
@@ -255,9 +317,10 @@ final class StepRunner implements AutoCloseable {
             case Outcome.NotNow(var why) -> isHeldBack() ? go(new RunEvent.NotDone(mark, why)) : deferred(mark, why);
             case Outcome.Refused(var why) -> {
                 hostLog.end(mark);
-                yield attempt.proof(looks.again()) instanceof Verdict.Holds
+                var after = looks.again();
+                yield attempt.proof(after) instanceof Verdict.Holds
                         ? go(new RunEvent.Acted(mark, List.of(why)))
-                        : go(new RunEvent.Failed(mark, why, false));
+                        : waitsForReturn(after) ? notDone(mark, why) : go(new RunEvent.Failed(mark, why, false));
             }
         };
     }
@@ -274,30 +337,16 @@ final class StepRunner implements AutoCloseable {
     }
 
     /// Before anything was changed the plan is simply void; later a person has to decide.
-    private boolean refused(Progress progress, Mark mark, String why) {
+    private boolean refused(Progress progress, Mark mark, String why, boolean never) {
+        hopeless = never;
         return (progress.touched() || mark.isBack())
                 ? go(new RunEvent.Failed(mark, why, false))
-                : close("Nothing was changed: " + why + ". Ask again for a plan of what is there now.");
+                : halts.close("Nothing was changed: " + why + ". Ask again for a plan of what is there now.");
     }
 
-    private boolean halt(Progress progress, String why) {
-        return progress.touched()
-                ? needsPerson(why + " `retry` looks again and goes on only if it is as approved. "
-                        + HaltedRunText.of(progress))
-                : close(why + " Nothing was changed; ask again for a plan of what is there now.");
-    }
-
-    private boolean close(String why) {
-        ledger.append(run, new RunEvent.Closed(RunState.VOID, why));
-        return false;
-    }
-
-    /// Hands the run over to a person. Returns false: the run does not continue.
-    boolean needsPerson(String why) {
-        ledger.append(
-                run,
-                new RunEvent.NeedsPerson(why + HaltedRunText.ofAbort(ledger.progress(run)), List.of("retry", "abort")));
-        return false;
+    /// Asks a person what to do about the step that has failed.
+    boolean ask(Progress progress) throws InterruptedException {
+        return halts.failed(progress, looks.atAll(), hopeless);
     }
 
     private boolean go(RunEvent event) {
@@ -314,16 +363,21 @@ final class StepRunner implements AutoCloseable {
         var sources = seen.endpoints().size() + " endpoints and " + visited + (visited == 1 ? " host" : " hosts");
         var evidence = new Evidence(seen.at(), sources, looks.age());
         var quorum = seen.health() instanceof ClusterHealth.Clear clear ? clear.quorum() : new Quorum(0, 0);
+        comeback.proven(ledger.progress(run), seen);
+        reboots.proven();
         return go(new RunEvent.Verified(mark, words, evidence, seen.fingerprint(), quorum, already));
     }
 
-    /// Returns a look without drift, or the last look if the drift did not go away.
+    /// Returns a look without drift, one that shows a reboot, or the last look if the drift did not go away.
     private ClusterState settled(Progress progress, Mark mark) throws InterruptedException {
         var wait = new Polling(clock, Rechecks.SETTLE);
         var seen = looks.before(mark);
-        while (!Drift.of(progress, seen.fingerprint()).isEmpty() && wait.more()) {
+        while (!Drift.of(progress, seen.fingerprint()).isEmpty()
+                && !Reboots.areIn(progress, seen)
+                && !isHeldBack()
+                && (comeback.lasts(progress, seen) || wait.more())) {
             wait.pause();
-            seen = looks.again();
+            seen = looks.everywhere();
         }
         return seen;
     }

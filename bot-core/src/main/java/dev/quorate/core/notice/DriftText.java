@@ -21,6 +21,10 @@ public final class DriftText {
                 .filter(one -> !(one.kind().equals("version")
                         && one.is().isEmpty()
                         && differences.stream().anyMatch(other -> other.key().equals("health/" + one.subject()))))
+                .filter(one -> one.kind().equals("machine")
+                        || differences.stream()
+                                .noneMatch(other ->
+                                        isUnreached(other) && other.subject().equals(one.subject())))
                 .map(one -> words(one, before))
                 .collect(Collectors.joining("; "));
     }
@@ -29,9 +33,16 @@ public final class DriftText {
         if (isLoss(one)) {
             return "it has no quorum";
         }
+        if (isUnreached(one)) {
+            return one.subject() + " cannot be reached";
+        }
         return one.kind().equals("health") || one.kind().equals("version")
                 ? new Difference(one.kind() + " of " + host(before, one.subject()), one.was(), one.is()).words()
                 : one.words();
+    }
+
+    private static boolean isUnreached(Difference one) {
+        return one.kind().equals("machine") && one.is().equals(Fingerprint.NOT_REACHED);
     }
 
     private static boolean isLoss(Difference one) {

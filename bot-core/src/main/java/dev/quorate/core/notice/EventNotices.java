@@ -66,8 +66,16 @@ public final class EventNotices {
                         mark,
                         Notice.StepState.FAILED,
                         (acted ? "it was done, but I cannot confirm it: " : "failed: ") + why));
+            case RunEvent.Repeated(var mark, var step) ->
+                List.of(step(
+                        now,
+                        mark,
+                        Notice.StepState.WAITING,
+                        "step " + step + " does not hold any more and runs again: " + title(now, Mark.forward(step))));
+            case RunEvent.Rebooted(_, var host, _) ->
+                List.of(run(now, "running: " + host + " rebooted. It is as the plan needs it, so the run goes on."));
             case RunEvent.NeedsPerson(var why, var choices) ->
-                List.of(run(now, "needs a person: " + why + offer(choices)));
+                List.of(run(now, "needs a person: " + why + lastLine(choices)));
             case RunEvent.Heard output -> List.of(hostLines(now, output));
             case RunEvent.Spilled(var last, var slice) -> List.of(new Notice.HostSpill(hostLines(now, last), slice));
             case RunEvent.StopAsked(var person, var account) ->
@@ -205,6 +213,13 @@ public final class EventNotices {
     private static String title(Progress now, Mark mark) {
         var step = now.request().plan().step(mark.step());
         return mark.isBack() ? step.undo().words() + " (" + step.title() + ")" : step.title();
+    }
+
+    /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it.
+    private static String lastLine(List<String> choices) {
+        return choices.contains("retry")
+                ? "\nWhen the cause is gone, say `retry`."
+                : offer(choices).replaceFirst(" ", "\n");
     }
 
     /// Returns the offer with a leading space, or nothing if no command would change anything.

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -49,6 +50,16 @@ public final class HaltedRunText {
                 .collect(Collectors.joining(", "));
     }
 
+    /// Warns of what a masked kubelet costs while the run stands, with a leading space.
+    public static String ofKubelets(Progress progress) {
+        var hosts = StoppedHostsText.withoutKubelet(progress);
+        return hosts.isEmpty()
+                ? ""
+                : " kubelet is stopped on " + hosts.stream().map(Address::value).collect(Collectors.joining(", "))
+                        + ". Kubernetes evicts a node's pods five minutes after that, and they start on other nodes."
+                        + " To keep them where they are, let this run go on before then.";
+    }
+
     /// Describes what `abort` would do at this point, with a leading space.
     public static String ofAbort(Progress progress) {
         if (!progress.mark().isBack()) {
@@ -95,6 +106,7 @@ public final class HaltedRunText {
             return givenUp(progress) + " `health` compares it again.";
         }
         return givenUp(progress)
+                + StoppedHostsText.ofKubelets(progress)
                 + (kept(progress).isEmpty()
                         ? ""
                         : StoppedHostsText.words(progress) + " Look at `health` and `members` before anything else.");

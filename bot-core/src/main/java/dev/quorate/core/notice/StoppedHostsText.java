@@ -3,6 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.Url;
@@ -14,6 +15,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.Progress;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ final class StoppedHostsText {
     private final Set<Address> masked = new HashSet<>();
     private final Set<Address> disabled = new HashSet<>();
     private final Set<Address> started = new HashSet<>();
+    private final Set<Address> stopped = new HashSet<>();
     private final Set<Address> restored = new HashSet<>();
     /// The hosts whose data directory contains `member`.
     private final Set<Address> holding = new HashSet<>();
@@ -50,6 +53,16 @@ final class StoppedHostsText {
                 .filter(host -> now.isDown(host.address()) && !end.isDown(host.address()))
                 .map(now::words)
                 .collect(Collectors.joining());
+    }
+
+    /// Returns the hosts where the run has stopped kubelet and not started it again.
+    static List<Address> withoutKubelet(Progress progress) {
+        var now = new StoppedHostsText(progress);
+        now.replay();
+        return now.plan.focus().stream()
+                .filter(host -> Container.isKubelet(host.unit()) && now.stopped.contains(host.address()))
+                .map(HostFocus::address)
+                .toList();
     }
 
     /// Replays the steps that were started and then their undo actions, except for steps that were left in place.
@@ -86,11 +99,13 @@ final class StoppedHostsText {
     private void stop(Address host) {
         masked.add(host);
         started.remove(host);
+        stopped.add(host);
     }
 
     private void start(Address host) {
         masked.remove(host);
         started.add(host);
+        stopped.remove(host);
         holding.add(host);
     }
 
@@ -115,6 +130,17 @@ final class StoppedHostsText {
                 .orElseGet(() -> held + ". Type " + unmask + " on " + at + ", which starts nothing; then ask `"
                         + (isWithoutQuorum() ? "recover cluster from " : "replace member ") + at
                         + "`: I compare its data before it starts.");
+    }
+
+    /// Says what a kubelet that stays stopped costs. Where etcd is no member, kubelet can run without it.
+    static String ofKubelets(Progress progress) {
+        var now = new StoppedHostsText(progress);
+        var alone = " To start it without etcd, type there `mv -b " + Container.MANIFEST + " " + Container.PARKED + "; "
+                + Mask.lift(Container.KUBELET) + "; systemctl start " + Container.KUBELET + "`.";
+        return withoutKubelet(progress).stream()
+                .map(host -> " kubelet is stopped on " + host + ", and Kubernetes evicts its pods after five minutes."
+                        + (now.isMember(host) ? "" : alone))
+                .collect(Collectors.joining());
     }
 
     /// Returns the command that sets the data aside, with the suffix that the plan would have used.

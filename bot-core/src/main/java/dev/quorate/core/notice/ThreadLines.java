@@ -26,6 +26,7 @@ public final class ThreadLines {
                     RunEvent.Acted _,
                     RunEvent.Advanced _,
                     RunEvent.NotDone _,
+                    RunEvent.Repeated _,
                     RunEvent.Failed _ -> List.<Notice>of();
             // The voter already got an answer in their own chat. People in other chats see who tried.
             case RunEvent.VoteRefused(_, var account, _) ->
@@ -41,6 +42,7 @@ public final class ThreadLines {
             case RunEvent.Closed _ -> changed(now, summary(now));
             case RunEvent.VoteLapsed _,
                     RunEvent.Unknown _,
+                    RunEvent.Rebooted _,
                     RunEvent.NeedsPerson _,
                     RunEvent.Heard _,
                     RunEvent.Spilled _,

@@ -148,7 +148,8 @@ final class SimulatedHost {
 
     /// Whether etcd would start as a proxy: its data says so, or its discovery token is full and it has no data.
     boolean startsAsProxy() {
-        return entries.contains(PROXY) || (kind == Kind.PROXY && environment().containsKey("ETCD_DISCOVERY"));
+        return entries.contains(PROXY)
+                || (kind == Kind.PROXY && log.isEmpty() && environment().containsKey("ETCD_DISCOVERY"));
     }
 
     void becomesProxy() {

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// Finds the changes between two looks that none of our steps explains. Such a change stops a run, because the plan
 /// was approved for a different state. These changes are explained:
 ///
-/// - facts about a host that a step has touched, except its boot id and machine id
+/// - facts about a host that a step has touched, except its machine id
+/// - a new boot id, once `Reboot` has put back what the boot took, and an etcd that the boot has started
 /// - members that this plan removes or adds, and the exit of etcd on a removed member
 /// - a new leader (the guard checks that before each step), and a voter that recovered and shows its version again
 /// - if there was no quorum, all facts about members once a step has started one
@@ -31,7 +32,40 @@ public final class Drift {
         var plan = run.request().plan();
         return run.mark().isBack()
                 ? blockingUndo(plan, run.begun(), run.baseline(), now)
-                : unexplained(plan, run.begun(), run.baseline(), now);
+                : unexplained(plan, run.begun(), run.baseline(), now).stream()
+                        .filter(difference -> !isNewBoot(difference))
+                        .toList();
+    }
+
+    /// Whether one of these differences can never go away: a removed member's id does not return, and neither does a
+    /// machine that was installed anew.
+    public static boolean isForGood(List<Fingerprint.Difference> differences) {
+        var hasList = differences.stream().noneMatch(one -> one.kind().equals("cluster"));
+        return differences.stream().anyMatch(one -> switch (one.kind()) {
+            case "member" -> hasList && one.is().isEmpty();
+            case "machine" -> Stream.of(one.was(), one.is()).noneMatch(id -> id.isEmpty() || isUnreached(id));
+            default -> false;
+        });
+    }
+
+    private static boolean isNewBoot(Fingerprint.Difference difference) {
+        return difference.kind().equals("boot")
+                && !difference.was().isEmpty()
+                && !difference.is().isEmpty();
+    }
+
+    /// A boot starts an enabled unit, and etcd writes a log into an empty directory. The checks of the steps decide
+    /// what that means.
+    private static boolean isStartedByBoot(Plan plan, Fingerprint now, Fingerprint.Difference difference) {
+        var key = "boot/" + difference.subject();
+        var boot = now.facts().get(key);
+        return boot != null
+                && !boot.equals(plan.fingerprint().facts().get(key))
+                && switch (difference.kind()) {
+                    case "run" -> difference.is().equals("up");
+                    case "data" -> difference.is().startsWith(difference.was().replace(" without a log", " of "));
+                    default -> false;
+                };
     }
 
     /// `begun` is the last step that may have acted, 0 for none. The id of a member
@@ -49,6 +83,7 @@ public final class Drift {
                 .filter(difference -> !(reborn && isAboutMembers(difference)))
                 .filter(difference -> !(difference.kind().equals("run") && leaving.contains(difference.subject())))
                 .filter(difference -> !isExplained(difference, ours, touched))
+                .filter(difference -> !isStartedByBoot(plan, now, difference))
                 .filter(difference -> !isDisarmed(plan, begun, difference))
                 .filter(difference -> !isPromoted(plan, begun, difference))
                 .toList();

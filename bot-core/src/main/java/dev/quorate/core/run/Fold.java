@@ -4,12 +4,14 @@ import dev.quorate.core.approval.Eligibility;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Support;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.plan.Digest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /// The mutable accumulator that folds a run's events into a Progress.
 final class Fold {
@@ -95,7 +97,7 @@ final class Fold {
                 votes.removeIf(vote -> vote.person().equals(person));
                 support = support.without(person);
             }
-            case RunEvent.VoteRefused _, RunEvent.Heard _, RunEvent.Spilled _ -> {}
+            case RunEvent.VoteRefused _, RunEvent.Heard _, RunEvent.Spilled _, RunEvent.Repeated _ -> {}
             case RunEvent.Permitted _ -> {
                 goOn();
                 permitted = entry.at();
@@ -118,6 +120,7 @@ final class Fold {
             case RunEvent.Verified event -> proven(event);
             case RunEvent.Failed(var at, var why, var acted) ->
                 failAt(at, acted ? Progress.Phase.ACTED_IN_VAIN : Progress.Phase.FAILED, why);
+            case RunEvent.Rebooted(_, var host, var boot) -> rebooted(host, boot);
             case RunEvent.NeedsPerson(var why, var offered) -> wait(RunState.NEEDS_PERSON, why, offered);
             case RunEvent.StopAsked(var person, var account) -> {
                 stopAsked = true;
@@ -180,6 +183,25 @@ final class Fold {
         misses = 0;
         last = event.proof();
         quorum = event.quorum();
+    }
+
+    /// What the step under way did on that host may be gone, so its outcome is unknown again.
+    private void rebooted(Address host, String boot) {
+        var facts = new TreeMap<>(baseline.facts());
+        facts.put("boot/" + host, boot);
+        baseline = new Fingerprint(facts);
+        misses = 0;
+        if (phase == Progress.Phase.ACTED
+                && request.plan()
+                        .step(mark.step())
+                        .action()
+                        .effects()
+                        .host()
+                        .filter(host::equals)
+                        .isPresent()) {
+            phase = Progress.Phase.UNKNOWN;
+            last = host + " rebooted";
+        }
     }
 
     private void wait(RunState now, String why, List<String> offered) {

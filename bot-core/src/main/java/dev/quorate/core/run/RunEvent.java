@@ -72,6 +72,14 @@ public sealed interface RunEvent {
     /// success.
     record Failed(Mark mark, String why, boolean acted) implements RunEvent {}
 
+    /// A reboot or an election took away what the earlier `step` had done, so that runs again. Written and synced
+    /// before the action.
+    /// The run stays at `mark`.
+    record Repeated(Mark mark, int step) implements RunEvent {}
+
+    /// The host has rebooted, and is again as the steps before `mark` left it. `boot` is its new boot id.
+    record Rebooted(Mark mark, Address host, String boot) implements RunEvent {}
+
     /// The run cannot go on without a person. `choices` are what they may type.
     record NeedsPerson(String why, List<String> choices) implements RunEvent {
         public NeedsPerson {

@@ -32,7 +32,7 @@ class EventNoticesTest {
                         "permitted stop stopped abort",
                         "permitted did:1 did:2 did:3 did:4 did:5 stop stopped abort did:-5 intended:-4 unknown:-4"
                                 + " notdone:-4 deferred:-4 failed:-4 needsperson abort did:-4 closed:failed",
-                        "permitted did:1 did:2 stop stopped abort did:-2 did:-1 closed:failed",
+                        "permitted did:1 did:2 rebooted stop stopped abort did:-2 did:-1 closed:failed",
                         "permitted did:1 did:2 did:3 did:4 did:5 did:6 did:7 needsperson retry closed:done"));
     }
 

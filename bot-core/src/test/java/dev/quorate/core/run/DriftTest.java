@@ -233,13 +233,12 @@ class DriftTest {
     }
 
     @Test
-    void a_reboot_stops_who_goes_forward_and_not_who_takes_back() {
+    void a_new_boot_id_alone_stops_nobody() {
         var rebooted = scene(scene -> scene.host(2, host -> host.bootId = "other"))
                 .state()
                 .fingerprint();
         assertThat(Drift.of(SampleRuns.progress("permitted did:1 did:2"), rebooted))
-                .extracting(Fingerprint.Difference::key)
-                .containsExactly("boot/10.0.1.2");
+                .isEmpty();
         assertThat(Drift.of(SampleRuns.progress("permitted did:1 did:2 stop stopped abort"), rebooted))
                 .isEmpty();
         assertThat(Drift.of(

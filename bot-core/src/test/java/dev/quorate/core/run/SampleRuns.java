@@ -78,6 +78,10 @@ public final class SampleRuns {
             case "retry" -> List.of(new RunEvent.RetryAsked("bob"));
             case "abort" -> List.of(new RunEvent.AbortAsked("bob"));
             case "parked" -> List.of(new RunEvent.Parked("Nothing has been changed."));
+            case "rebooted" ->
+                List.of(
+                        new RunEvent.Repeated(Mark.forward(3), 2),
+                        new RunEvent.Rebooted(Mark.forward(3), Plans.HOST, "other"));
             case "recovered" -> List.of(new RunEvent.Recovered("step 1 was untouched."));
             case "closed" -> List.of(new RunEvent.Closed(RunState.of(parts[1]), "The end."));
             default -> throw new IllegalArgumentException(word);

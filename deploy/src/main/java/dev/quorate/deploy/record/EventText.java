@@ -57,6 +57,10 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Verified verified -> verified(verified);
             case RunEvent.Failed(var mark, var why, var acted) ->
                 mark + ": " + (acted ? "it was done, but could not be confirmed" : "failed") + after() + said(why);
+            case RunEvent.Repeated(_, var step) ->
+                title(Mark.forward(step)) + ": did not hold any more, begun again";
+            case RunEvent.Rebooted(var mark, var host, var boot) ->
+                mark + ": " + host + " rebooted and is as the plan needs it; its boot id is " + boot;
             case RunEvent.Advanced(var mark, var how) -> mark + ": " + how;
             case RunEvent.NeedsPerson(var why, var choices) ->
                 "needs a person: " + why + said(String.join(" or ", choices));

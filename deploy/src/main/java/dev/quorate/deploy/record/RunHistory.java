@@ -127,6 +127,8 @@ public final class RunHistory {
                     RunEvent.Deferred _,
                     RunEvent.Unknown _,
                     RunEvent.NotDone _,
+                    RunEvent.Repeated _,
+                    RunEvent.Rebooted _,
                     RunEvent.Verified _,
                     RunEvent.Failed _ -> "step";
             case RunEvent.Permitted _,
@@ -153,6 +155,8 @@ public final class RunHistory {
             case RunEvent.Verified verified -> Optional.of(verified.mark());
             case RunEvent.Failed(var mark, _, _) -> Optional.of(mark);
             case RunEvent.Advanced(var mark, _) -> Optional.of(mark);
+            case RunEvent.Repeated(var mark, _) -> Optional.of(mark);
+            case RunEvent.Rebooted(var mark, _, _) -> Optional.of(mark);
             case RunEvent.Heard(var mark, _, _) -> Optional.of(mark);
             case RunEvent.Spilled(var last, _) -> Optional.of(last.mark());
             case RunEvent.Proposed _,

@@ -88,6 +88,8 @@ final class HaltingJournal implements Journal {
             case RunEvent.Verified(var mark, _, _, _, _, _) -> kind + " " + mark;
             case RunEvent.Failed(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Advanced(var mark, _) -> kind + " " + mark;
+            case RunEvent.Repeated(var mark, _) -> kind + " " + mark;
+            case RunEvent.Rebooted(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Heard(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Spilled(var last, _) -> kind + " " + last.mark();
             case RunEvent.Closed(var state, _) -> kind + " " + state.word();

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -56,22 +53,14 @@ final class FaultsLabTest {
     }
 
     @Test
-    void a_host_that_reboots_is_noticed_and_nothing_is_started_there() throws Exception {
-        at(KillPoint.DROP_IN_ACTED, (bot, record) -> {
+    void a_host_that_reboots_gets_its_drop_in_again_and_joins() throws Exception {
+        var aftermath = new MembershipAudit();
+        at(KillPoint.DROP_IN_ACTED, (_, record) -> {
             Lab.hurt(2, "reboot");
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
-            if (record.progress().last().contains("nothing was changed")) {
-                // The host was still down.
-                Await.holds("the host", SOON, () -> isBack(2));
-                var _ = bot.says("carol", "retry");
-                assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
-            }
-            assertThat(record.progress().last()).contains("boot/10.0.1.2");
-            assertThat(record.entries())
-                    .noneMatch(entry -> KillPoint.START_INTENDED.is(
-                            entry.event(), record.progress().request().plan()));
+            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
+            assertThat(record.events(RunEvent.Rebooted.class)).hasSize(1);
         });
-        assertThat(Lab.on(2, "systemctl is-active etcd2 || true").text()).isNotEqualTo("active");
+        aftermath.isOneRemovalAndOneAdd();
     }
 
     @Test
@@ -111,15 +100,6 @@ final class FaultsLabTest {
             assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.DONE);
         });
         aftermath.isOneRemovalAndOneAdd();
-    }
-
-    private static boolean isBack(int host) {
-        try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress("10.0.1." + host, 22), 500);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private void at(KillPoint point, Story story) throws InterruptedException {

@@ -32,7 +32,7 @@ class GrowTroubleTest {
                     .contains(
                             "does not answer yet; etcd2.service is activating (auto-restart), restarted ",
                             " times after 120 s",
-                            "Say `retry` or `abort`.");
+                            "say `retry`.");
             assertThat(bot.answer("bob", "members")).contains("learner");
             bot.cluster.repairEtcd(4);
             var told = bot.told();
@@ -76,24 +76,6 @@ class GrowTroubleTest {
             told = bot.told();
             bot.runs(ADD);
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("4 voters, 4 healthy");
-        }
-    }
-
-    @Test
-    void a_host_that_reboots_before_its_first_start_has_lost_the_drop_in_and_is_not_started()
-            throws InterruptedException {
-        try (var bot = proxy()) {
-            bot.interceptor.before("WriteDropIn", () -> bot.cluster.reboot(4));
-            bot.runs(PROMOTE);
-            assertThat(bot.outcome().text())
-                    .startsWith("needs a person: The cluster is not the one that was approved: boot/10.0.1.4 was ")
-                    .contains("Say `retry` or `abort`.");
-            assertThat(bot.kinds()).isEqualTo("Fence SetAside AddLearner WriteDropIn");
-            var told = bot.told();
-            bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text())
-                    .contains("Given up; everything that was changed has been taken back.");
-            assertThat(bot.answer("bob", "members")).doesNotContain("learner");
         }
     }
 

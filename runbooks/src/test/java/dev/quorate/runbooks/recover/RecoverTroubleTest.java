@@ -82,18 +82,8 @@ class RecoverTroubleTest {
             bot.runs(ASK + " lost 10.0.1.3");
             assertThat(bot.outcome().text())
                     .startsWith("needs a person: step 6 failed: http://10.0.1.3:2379 answers as ")
-                    .contains("Say `retry` or `abort`.");
+                    .contains("say `retry`.");
             assertThat(bot.kinds()).isEqualTo("Fence Fence CopyData WriteDropIn UnmaskAndReload");
-        }
-    }
-
-    @Test
-    void a_survivor_that_reboots_before_its_start_is_not_started() throws InterruptedException {
-        try (var bot = loneSurvivor()) {
-            bot.interceptor.before("WriteDropIn", () -> bot.cluster.reboot(1));
-            bot.runs(ASK);
-            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("boot/10.0.1.1");
-            assertThat(bot.kinds()).doesNotContain("StartAlone");
         }
     }
 
@@ -119,7 +109,7 @@ class RecoverTroubleTest {
         try (var bot = loneSurvivor()) {
             bot.interceptor.before("StartAlone", () -> bot.cluster.breakEtcd(1));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("after 120 s", "Say `retry` or `abort`.");
+            assertThat(bot.outcome().text()).contains("after 120 s", "say `retry`.");
             isTakenBack(bot);
         }
     }
@@ -145,7 +135,7 @@ class RecoverTroubleTest {
         try (var bot = loneSurvivor()) {
             bot.interceptor.before("Start", () -> bot.cluster.breakEtcd(2));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("does not answer yet", "Say `retry` or `abort`.");
+            assertThat(bot.outcome().text()).contains("does not answer yet", "say `retry`.");
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("Taken back after step 11: all that could be.");

@@ -58,7 +58,7 @@ class InjectedFailuresTest {
             });
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it is dead"));
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
-                    .contains("unhealthy cluster, 9 times", "Say `retry` or `abort`.");
+                    .contains("unhealthy cluster, 9 times", "say `retry`.");
             bot.says("bob", "retry");
             bot.awaits(RunState.DONE);
             assertThat(bot.kinds()).isEqualTo(ALL);
@@ -76,7 +76,7 @@ class InjectedFailuresTest {
             });
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it is dead"));
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
-                    .contains("it did not happen, 3 times", "at last: ", "Say `retry` or `abort`.");
+                    .contains("it did not happen, 3 times", "at last: ", "say `retry`.");
             assertThat(bot.record().stream().filter(event -> event instanceof RunEvent.NotDone))
                     .hasSize(2);
             bot.says("bob", "retry");

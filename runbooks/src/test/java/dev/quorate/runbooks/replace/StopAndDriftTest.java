@@ -261,17 +261,6 @@ class StopAndDriftTest {
     }
 
     @Test
-    void a_host_that_reboots_in_the_middle_stops_the_run() throws InterruptedException {
-        try (var bot = new RehearsalBot(3)) {
-            bot.cluster.wipe(2);
-            bot.interceptor.before("WriteDropIn", () -> bot.cluster.reboot(2));
-            bot.says("bob", "approve " + bot.plan(ASK));
-            assertThat(bot.awaits(AT_REST).text()).startsWith("needs a person:");
-            assertThat(acts(bot)).doesNotContain("Start");
-        }
-    }
-
-    @Test
     void orders_that_do_not_fit_are_refused_with_those_that_do() throws InterruptedException {
         try (var bot = new RehearsalBot(3)) {
             assertThat(bot.refusal("bob", "stop")).contains("No run is under way in prod-eu.");

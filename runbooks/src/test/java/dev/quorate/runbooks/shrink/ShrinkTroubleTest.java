@@ -79,16 +79,12 @@ class ShrinkTroubleTest {
         try (var bot = following(4)) {
             bot.interceptor.before("Disable", () -> bot.cluster.powerOff(2));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("SSH to 10.0.1.2 found no route", "Say `retry` or `abort`.");
+            assertThat(bot.outcome().text()).contains("SSH to 10.0.1.2 found no route", "say `retry`.");
             assertThat(acts(bot)).isEqualTo("RemoveMember");
             bot.cluster.powerOn(2);
             var told = bot.told();
             bot.says("bob", "retry");
-            assertThat(bot.outcomeAfter(told).text()).contains("boot/10.0.1.2 was ");
-            told = bot.told();
-            bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text())
-                    .contains("Step 3 has no way back: a removed id can never return.");
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ");
         }
     }
 

@@ -88,17 +88,17 @@ final class GroundTruth {
                 && member.voter() == seat.voter();
     }
 
-    /// Checks that no forward step runs on a host that has rebooted since planning, once the reboot is visible.
+    /// Checks that no forward step runs on a host that has rebooted unless that is on record, once the reboot is
+    /// visible.
     private void isSameBoot(Progress run, Address host) {
-        var planned = run.request().plan().fingerprint().facts().get("boot/" + host);
+        var planned = run.baseline().facts().get("boot/" + host);
         if (planned != null
                 && boot(host)
                         .filter(boot -> !boot.id().equals(planned))
                         .filter(boot ->
                                 world.time.elapsed().compareTo(boot.since().plus(LONG_AGO)) > 0)
                         .isPresent()) {
-            throw new InvariantViolation(
-                    run.mark() + " is walked on " + host + ", which restarted since the plan was made");
+            throw new InvariantViolation(run.mark() + " is walked on " + host + ", whose reboot is not on record");
         }
     }
 

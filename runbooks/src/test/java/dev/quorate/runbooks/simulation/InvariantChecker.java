@@ -116,6 +116,15 @@ final class InvariantChecker {
             throw new InvariantViolation(what + " while " + holders.size() + " runs hold the cluster");
         }
         var run = holders.getFirst();
+        var last = world.memory.journal().entries(run.run()).reversed().stream()
+                .filter(entry ->
+                        !(entry.event() instanceof RunEvent.StopAsked || entry.event() instanceof RunEvent.VoteRefused))
+                .findFirst()
+                .orElseThrow();
+        if (last.event() instanceof RunEvent.Repeated(_, var step)) {
+            repeats(run, step, last.sequence(), what, onHost);
+            return;
+        }
         var intended = intention(run)
                 .orElseThrow(
                         () -> new InvariantViolation(what + " without an intention on record; phase " + run.phase()));
@@ -135,6 +144,21 @@ final class InvariantChecker {
                 isAll,
                 world.cluster.acts().size(),
                 world.faults));
+    }
+
+    /// Only a step that was begun before runs again, once for each time that the record says so.
+    private void repeats(Progress run, int number, long recorded, String what, Optional<Action.OnHost> onHost) {
+        approved(run, what);
+        var step = run.request().plan().step(number);
+        var isPlanned = onHost.isEmpty()
+                ? step.action() instanceof Action.MoveLeader
+                : onHost.get().equals(step.action())
+                        || (onHost.get() instanceof Action.SetAside && step.action() instanceof Action.SetAside);
+        if (!isPlanned || number > run.mark().step() || !made.add(run.run() + " " + recorded)) {
+            throw new InvariantViolation(what + " is no repetition of step " + number);
+        }
+        disaster = step.risk() == Risk.DISASTER;
+        sent = Optional.empty();
     }
 
     /// Returns the sequence number of the intention that has no recorded outcome yet.

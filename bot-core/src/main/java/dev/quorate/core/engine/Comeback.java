@@ -1,0 +1,61 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.Absence;
+import dev.quorate.core.run.Progress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// How long a run waits for a host, a member or the quorum to come back before it asks a person. The time does not end
+/// with their return, because etcd needs a while after that.
+final class Comeback {
+    static final Duration PAUSE = Duration.ofMillis(500);
+    /// Long enough for a server to boot.
+    private static final Duration RETURN = Duration.ofMinutes(5);
+    /// A run that has not begun has nothing to finish, and keeps a better plan from running.
+    private static final Duration BEFORE_THE_FIRST_STEP = Duration.ofSeconds(30);
+
+    private final Clock clock;
+    private final Consumer<String> tell;
+    private Optional<Polling> wait = Optional.empty();
+
+    Comeback(Clock clock, Consumer<String> tell) {
+        this.clock = clock;
+        this.tell = tell;
+    }
+
+    /// Checks whether a step that cannot go on after this look is worth waiting for. The way back does not wait.
+    boolean lasts(Progress run, ClusterState seen) {
+        if (run.mark().isBack()) {
+            return false;
+        }
+        var absent = Absence.in(run, seen);
+        if (wait.isEmpty() && !absent.isEmpty()) {
+            var time = run.begun() + run.verified() == 0 ? BEFORE_THE_FIRST_STEP : RETURN;
+            wait = Optional.of(new Polling(clock, time));
+            tell.accept("waiting up to " + time.toSeconds() + " s for " + String.join(", ", absent) + " to come back");
+        }
+        return wait.filter(Polling::more).isPresent();
+    }
+
+    /// Checks whether to wait for a host that has booted and is not ready yet.
+    boolean lastsAfterBoot() {
+        wait = wait.or(() -> Optional.of(new Polling(clock, RETURN)));
+        return wait.get().more();
+    }
+
+    /// Starts the time anew: after a boot, disks are mounted and etcd reads its database.
+    void rebooted() {
+        wait = Optional.of(new Polling(clock, RETURN));
+    }
+
+    /// Ends the wait once a step is proven with a quorum and everybody there.
+    void proven(Progress run, ClusterState seen) {
+        wait = wait.filter(time -> time.more()
+                && !(seen.health() instanceof ClusterHealth.Clear
+                        && Absence.in(run, seen).isEmpty()));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.notice.DriftText;
+import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.notice.LogQuote;
+import dev.quorate.core.run.Absence;
+import dev.quorate.core.run.Drift;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
+/// changed nothing. Each method returns false, because the run does not continue.
+record Halts(RunId run, Ledger ledger) {
+    /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
+    boolean failed(Progress progress, ClusterState seen, boolean hopeless) {
+        var quote = LogQuote.heard(ledger.journal().entries(run), progress.mark())
+                .or(() -> LogQuote.seen(seen, suspects(progress, seen)))
+                .orElse("");
+        return needsPerson(
+                progress.mark() + " failed: " + progress.last() + "." + quote + " " + HaltedRunText.of(progress),
+                !hopeless);
+    }
+
+    boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange) {
+        var why = "The cluster is not the one that was approved: " + DriftText.of(strange, progress.baseline()) + "."
+                + unreached(progress, seen)
+                + LogQuote.seen(seen, suspects(progress, seen)).orElse("");
+        return (Drift.isForGood(strange) && progress.touched())
+                ? needsPerson(why + " " + HaltedRunText.of(progress), false)
+                : halt(progress, why);
+    }
+
+    /// Before anything was changed the plan is simply void; later a person has to decide.
+    boolean halt(Progress progress, String why) {
+        return progress.touched()
+                ? needsPerson(why + " `retry` looks again and goes on only if it is as approved. "
+                        + HaltedRunText.of(progress))
+                : close(why + " Nothing was changed; ask again for a plan of what is there now.");
+    }
+
+    boolean close(String why) {
+        ledger.append(run, new RunEvent.Closed(RunState.VOID, why));
+        return false;
+    }
+
+    boolean needsPerson(String why) {
+        return needsPerson(why, true);
+    }
+
+    private boolean needsPerson(String why, boolean retryCanWork) {
+        var progress = ledger.progress(run);
+        var text = why
+                + HaltedRunText.ofKubelets(progress)
+                + (retryCanWork ? "" : " Another try would find the same: this does not pass by itself.")
+                + HaltedRunText.ofAbort(progress);
+        ledger.append(run, new RunEvent.NeedsPerson(text, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
+        return false;
+    }
+
+    /// Returns the hosts whose logs may explain the halt: those of members that have gone silent, then the step's own.
+    /// A masked unit was stopped by us, so its log is about the time before.
+    private static List<Address> suspects(Progress progress, ClusterState seen) {
+        var absent = Absence.in(progress, seen);
+        var plan = progress.request().plan();
+        var own = plan.focusOf(plan.step(progress.mark().step())).stream().map(focus -> focus.address());
+        var silent = seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> absent.contains(host.value()) || absent.contains(Absence.QUORUM));
+        return Stream.concat(silent, own)
+                .filter(host -> seen.unit(host).filter(unit -> !unit.masked()).isPresent())
+                .toList();
+    }
+
+    private static String unreached(Progress progress, ClusterState seen) {
+        var absent = Absence.in(progress, seen);
+        return seen.hosts().stream()
+                .filter(host -> absent.contains(host.address().value()))
+                .map(host -> host instanceof HostView.Unreached gone ? " " + gone.why() + "." : "")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,182 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.Reboot;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Puts back what a reboot took from a run, by the steps that `Reboot` names: look, check, record, act, prove. The new
+/// boot id is accepted last. Until then every look finds the reboot again, so a crash in between loses nothing.
+final class Reboots {
+    /// How often to begin anew during one step after a failure.
+    private static final int TRIES = 3;
+    /// How often to begin during one step at all.
+    private static final int MOST_BOOTS = 6;
+    private static final Duration PROOF = Duration.ofSeconds(30);
+
+    /// What came of the attempt.
+    sealed interface Result {}
+
+    /// Something was done or has to be waited for: the run loop looks again.
+    record Onward() implements Result {}
+
+    /// A person has to decide. `why` is whole sentences.
+    record Stuck(String why) implements Result {}
+
+    private final Plan plan;
+    private final RunId run;
+    private final Ledger ledger;
+    private final Looks looks;
+    private final ActionExecutor executor;
+    private final Clock clock;
+    private int tries;
+
+    Reboots(Plan plan, RunId run, Ledger ledger, Looks looks, ActionExecutor executor, Clock clock) {
+        this.plan = plan;
+        this.run = run;
+        this.ledger = ledger;
+        this.looks = looks;
+        this.executor = executor;
+        this.clock = clock;
+    }
+
+    static boolean areIn(Progress progress, ClusterState seen) {
+        return !progress.mark().isBack() && !Reboot.in(progress, seen).isEmpty();
+    }
+
+    /// The run has moved on.
+    void proven() {
+        tries = 0;
+    }
+
+    Result putBack(Progress progress, Comeback comeback) throws InterruptedException {
+        var reboots = Reboot.in(progress, looks.everywhere());
+        if (reboots.isEmpty()) {
+            return new Onward();
+        }
+        for (var reboot : reboots) {
+            var obstacle = reboot.obstacle();
+            if (obstacle.isPresent()) {
+                clock.pause(Comeback.PAUSE);
+                return comeback.lastsAfterBoot()
+                        ? new Onward()
+                        : new Stuck(reboot.host() + " rebooted, and " + obstacle.get() + ".");
+            }
+        }
+        if (++tries > MOST_BOOTS) {
+            return new Stuck(hosts(reboots) + " keeps rebooting.");
+        }
+        comeback.rebooted();
+        for (var repeat : Reboot.repeats(reboots)) {
+            if (ledger.progress(run).stopAsked() && progress.phase() == Progress.Phase.UNTOUCHED) {
+                return new Onward();
+            }
+            var failure = repeat(progress, repeat);
+            if (failure.isPresent()) {
+                return tries < TRIES
+                        ? new Onward()
+                        : new Stuck(hosts(reboots) + " rebooted, and step " + repeat.step() + " cannot run again: "
+                                + failure.get() + ".");
+            }
+        }
+        reboots.forEach(
+                reboot -> ledger.append(run, new RunEvent.Rebooted(progress.mark(), reboot.host(), reboot.bootId())));
+        return new Onward();
+    }
+
+    /// An election, as after a reboot, may hand the lead back to the member that the last step took it from. Moves it
+    /// again, and returns whether that worked.
+    boolean movesLeadAgain(Progress progress, ClusterState seen) throws InterruptedException {
+        var number = progress.mark().step() - 1;
+        if (progress.mark().isBack() || number < 1 || !(seen.health() instanceof ClusterHealth.Clear health)) {
+            return false;
+        }
+        var step = plan.step(number);
+        return step.action() instanceof Action.MoveLeader(var from, _)
+                && health.leader().equals(from)
+                && new StepAttempt(plan, Mark.forward(number)).objection(seen).isEmpty()
+                && ++tries <= MOST_BOOTS
+                && repeat(progress, new Reboot.Repeat(number, step.before(), step.action(), step.after()))
+                        .isEmpty();
+    }
+
+    private static String hosts(List<Reboot> reboots) {
+        return reboots.stream().map(reboot -> reboot.host().value()).collect(Collectors.joining(", "));
+    }
+
+    /// Returns why the step does not hold, if it does not.
+    private Optional<String> repeat(Progress progress, Reboot.Repeat repeat) throws InterruptedException {
+        var step = plan.step(repeat.step());
+        looks.moveTo(step);
+        var seen = looks.everywhere();
+        var proof = repeat.after().on(seen);
+        if (proof instanceof Verdict.Holds || !step.changes()) {
+            return why(proof);
+        }
+        if (repeat.action() instanceof Action.SetAside
+                && Reboot.before(progress, repeat.after(), seen) instanceof Verdict.Holds) {
+            return Optional.empty();
+        }
+        var objection = why(Reboot.before(progress, repeat.before(), seen)).or(() -> keeps(repeat, seen));
+        if (objection.isPresent()) {
+            return objection;
+        }
+        ledger.append(run, new RunEvent.Repeated(progress.mark(), repeat.step()));
+        var actions = List.of(repeat.action());
+        looks.willAct(actions);
+        var acted = executor.on(actions, seen, plan.focus(), Duration.ofSeconds(step.waitSeconds()), _ -> true);
+        acted.view().ifPresent(looks::actedAndSaw);
+        var wait = new Polling(clock, PROOF);
+        var missing = why(repeat.after().on(looks.again()));
+        while (missing.isPresent() && acted.outcome() instanceof Outcome.Done && wait.more()) {
+            wait.pause();
+            missing = why(repeat.after().on(looks.everywhere()));
+        }
+        return acted.outcome() instanceof Outcome.Refused(var why) ? missing.map(_ -> why) : missing;
+    }
+
+    /// Objects to what no approver has seen: the stop of a voter that cannot be spared, or setting aside keys. An etcd
+    /// that started by itself in the emptied directory may have founded a cluster and served clients.
+    private Optional<String> keeps(Reboot.Repeat repeat, ClusterState seen) {
+        if (repeat.action().effects().quorum() instanceof Change.Guarded) {
+            return new StepAttempt(plan, Mark.forward(repeat.step())).objection(seen);
+        }
+        if (!(repeat.action() instanceof Action.SetAside(var host, var directory, var suffix))) {
+            return Optional.empty();
+        }
+        var focus = plan.focusOf(plan.step(repeat.step())).orElseThrow();
+        return looks.atData(seen)
+                .facts(host)
+                .flatMap(HostView.Facts::data)
+                .filter(Reboots::mayHoldKeys)
+                .map(_ -> "etcd started there by itself, and " + directory + "/member may hold writes that exist"
+                        + " nowhere else. To go on without them, type on " + host + " `" + focus.moveAside(suffix)
+                        + "`, which deletes nothing");
+    }
+
+    private static boolean mayHoldKeys(HostView.DataDirectory data) {
+        return data.wal().isPresent()
+                && data.database()
+                        .map(stored -> stored.revision() > 1)
+                        .or(() -> data.end().map(end -> end.term() > 1))
+                        .orElse(true);
+    }
+
+    private static Optional<String> why(Verdict verdict) {
+        return verdict instanceof Verdict.Not(var why, _) ? Optional.of(why) : Optional.empty();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.RunEvent;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Picks the one line of a host's log that explains a halt. The lines come from the hosts without their secrets.
+public final class LogQuote {
+    private static final int LONGEST = 300;
+
+    /// The best explanation first: etcd's last words, systemd's reason, etcd's errors, its trouble with peers, and at
+    /// last the mere exit.
+    private static final List<Pattern> KINDS = Stream.of(
+                    "\"level\":\"(fatal|panic)\"| C \\| |(^| )panic: |flag provided but not defined",
+                    "Failed at step |oom-kill|OOM killer|start(-pre)? operation timed out",
+                    "\"level\":\"error\"| E \\| |^Error: ",
+                    "\"level\":\"warn\".*\"error\":| W \\| ",
+                    "status=[1-9]",
+                    "Failed (to|with) ")
+            .map(Pattern::compile)
+            .toList();
+    private static final Pattern FIELD = Pattern.compile("\"(?:msg|error)\":\"((?:[^\"\\\\]|\\\\.){0,400}+)");
+
+    private LogQuote() {}
+
+    /// Quotes from what the run has heard during this step, as a sentence with a leading space.
+    public static Optional<String> heard(List<Entry> entries, Mark mark) {
+        var heard = entries.stream()
+                .map(Entry::event)
+                .map(event -> event instanceof RunEvent.Spilled(var last, _) ? last : event)
+                .flatMap(event ->
+                        event instanceof RunEvent.Heard lines && lines.mark().equals(mark)
+                                ? Stream.of(lines)
+                                : Stream.empty())
+                .toList();
+        return heard.stream()
+                .findFirst()
+                .flatMap(first -> of(
+                        first.host(),
+                        heard.stream().flatMap(one -> one.lines().stream()).toList()));
+    }
+
+    /// Quotes from the first of these hosts whose etcd is not up.
+    public static Optional<String> seen(ClusterState seen, List<Address> hosts) {
+        return hosts.stream()
+                .flatMap(host -> seen
+                        .facts(host)
+                        .flatMap(facts -> of(host, facts.symptoms().lastLines()))
+                        .stream())
+                .findFirst();
+    }
+
+    static Optional<String> of(Address host, List<String> lines) {
+        return KINDS.stream()
+                .flatMap(kind -> lines.reversed().stream()
+                        .filter(line -> !Remark.is(line) && kind.matcher(line).find()))
+                .findFirst()
+                .map(line -> " The log on " + host + " says: \"" + asText(gist(line)) + "\".");
+    }
+
+    /// Of a line in JSON only the message and the error are for people.
+    private static String gist(String line) {
+        var fields = FIELD.matcher(line)
+                .results()
+                .map(field -> field.group(1).replace("\\\"", "\""))
+                .collect(Collectors.joining(": "));
+        return fields.isEmpty() ? line : fields;
+    }
+
+    /// A host's words must neither end the quotation nor look like a command of ours.
+    private static String asText(String line) {
+        return Escaped.cut(Escaped.line(line), LONGEST).replace('`', '\'').replace('"', '\'');
+    }
+}

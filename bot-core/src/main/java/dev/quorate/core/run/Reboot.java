@@ -1,0 +1,276 @@
+package dev.quorate.core.run;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Verdict;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/// A host that has booted since the run last accepted it, and the approved steps that put back what the boot took.
+///
+/// A boot empties /run, so our mask, drop-in and settings are gone. An enabled unit starts with its own settings.
+///
+/// - Where the run has started etcd, the log says who it is. It only has to run.
+/// - Where the run holds etcd down, the steps since the mask run again, as far as they do not hold any more.
+/// - Elsewhere nothing of ours was lost.
+public record Reboot(Progress run, Address host, ClusterState seen) {
+    /// An approved step that runs again. `action` is the step's own, but never overwrites what that has set aside.
+    public record Repeat(int step, Check before, Action action, Check after) {}
+
+    /// What a step leaves on its host, as far as a boot matters.
+    private enum Leaves {
+        MASK,
+        NO_DATA,
+        DATA,
+        READY_TO_START,
+        PROCESS,
+        LASTING
+    }
+
+    /// Returns the hosts that are the same machines as before, with another boot id.
+    public static List<Reboot> in(Progress run, ClusterState seen) {
+        var known = run.baseline().facts();
+        return seen.hosts().stream()
+                .filter(view -> view.seen()
+                        .filter(facts -> facts.machineId().equals(known.get("machine/" + view.address()))
+                                && !facts.bootId().equals(known.get("boot/" + view.address())))
+                        .isPresent())
+                .map(view -> new Reboot(run, view.address(), seen))
+                .toList();
+    }
+
+    /// Returns the steps to repeat for all of these hosts, in the order of the plan.
+    public static List<Repeat> repeats(List<Reboot> reboots) {
+        return reboots.stream()
+                .flatMap(reboot -> reboot.repeats().stream())
+                .distinct()
+                .sorted(Comparator.comparingInt(Repeat::step))
+                .toList();
+    }
+
+    public String bootId() {
+        return seen.facts(host).orElseThrow().bootId();
+    }
+
+    /// Says why the host is not fit for the plan after its boot. It may become so, as when a disk is mounted late.
+    public Optional<String> obstacle() {
+        if (plan().focus().stream().noneMatch(focus -> focus.address().equals(host))) {
+            return Optional.empty();
+        }
+        var absent = seen.facts(host).orElseThrow().symptoms().absentMounts();
+        if (!absent.isEmpty()) {
+            return Optional.of(absent.getFirst().directory() + " is not mounted");
+        }
+        if (last(Leaves.PROCESS).isPresent() && !isWithoutEtcd()) {
+            return holdsLogOfAMember()
+                    ? Optional.empty()
+                    : Optional.of("its data directory does not hold the log of its member");
+        }
+        var key = "data/" + host;
+        var was = plan().fingerprint().facts().getOrDefault(key, "");
+        var isSetAside = IntStream.rangeClosed(1, Math.max(run.begun(), run.verified()))
+                .anyMatch(number -> leaves(number) == Leaves.NO_DATA);
+        return isSetAside
+                        || !plan().fingerprint().hasLogOn(host)
+                        || was.equals(seen.fingerprint().facts().get(key))
+                ? Optional.empty()
+                : Optional.of("its data directory does not hold the log that it had");
+    }
+
+    /// Without a quorum there is no list, and the cluster's id decides.
+    private boolean holdsLogOfAMember() {
+        return log(seen, host)
+                .filter(log -> log.cluster().equals(plan().clusterId()))
+                .filter(log -> !(seen.health() instanceof ClusterHealth.Clear health)
+                        || health.member(log.member()).isPresent())
+                .isPresent();
+    }
+
+    /// Evaluates the check before a step. A host that is to join must be empty, so that it brings no other identity.
+    /// But after a boot it may hold the log of the very member that this run added. That member has answered the
+    /// leader, and must never start empty again.
+    public static Verdict before(Progress run, Check check, ClusterState seen) {
+        return check instanceof HostCheck.NoData(var host, _) && hasJoined(run, host, seen)
+                ? Verdict.holds(host + " holds the log of the member that was added")
+                : check.on(seen);
+    }
+
+    /// Like `before`, for the step at the mark. A start that has failed may also have left files, but no log.
+    public static Verdict beforeNext(Progress run, ClusterState seen) {
+        var step = run.request().plan().step(run.mark().step());
+        return step.action().effects().starts().isPresent()
+                        && step.before() instanceof HostCheck.NoData(var host, _)
+                        && run.begun() == run.mark().step()
+                        && seen.facts(host)
+                                .flatMap(HostView.Facts::data)
+                                .filter(data -> !data.tellsWhoItIs())
+                                .isPresent()
+                ? Verdict.holds(host + " holds no log")
+                : before(run, step.before(), seen);
+    }
+
+    private static boolean hasJoined(Progress run, Address host, ClusterState seen) {
+        var plan = run.request().plan();
+        var list = (seen.health() instanceof ClusterHealth.Clear ? seen.fingerprint() : run.baseline()).facts();
+        var added = plan.steps().subList(0, run.begun()).stream()
+                .flatMap(step -> step.action().adds().stream())
+                .reduce((_, later) -> later);
+        return log(seen, host)
+                .filter(log -> log.cluster().equals(plan.clusterId()))
+                .map(log -> list.get("member/" + log.member()))
+                .filter(member ->
+                        added.filter(url -> member.startsWith("[" + url + "]")).isPresent())
+                .isPresent();
+    }
+
+    private static Optional<HostView.WalIdentity> log(ClusterState seen, Address host) {
+        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal);
+    }
+
+    private List<Repeat> repeats() {
+        var masked = last(Leaves.MASK).orElse(0);
+        var started = last(Leaves.PROCESS).orElse(0);
+        if (started > masked) {
+            return isWithoutEtcd() ? List.of() : List.of(start(started));
+        }
+        return masked == 0 || hasStartedAsPlanned() || mustKeepVoting(masked) ? List.of() : since(masked);
+    }
+
+    private Repeat start(int number) {
+        var unit = plan().focusOf(plan().step(number)).orElseThrow().unit();
+        return new Repeat(number, new Check.Anything(), action(number), new HostCheck.Runs(host, unit));
+    }
+
+    /// Without its manifest, kubelet starts no etcd.
+    private boolean isWithoutEtcd() {
+        return seen.unit(host)
+                .filter(unit -> unit.isPod() && !unit.startsAtBoot())
+                .isPresent();
+    }
+
+    /// Whether the boot has done all that the next steps would do, up to the start.
+    private boolean hasStartedAsPlanned() {
+        for (var number = run.mark().step(); number <= run.steps() && isHere(number); number++) {
+            if (!(plan().step(number).after().on(seen) instanceof Verdict.Holds)) {
+                return false;
+            }
+            if (leaves(number) == Leaves.PROCESS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// A member that was to be given up has come back healthy. The check before the next step says so.
+    private boolean mustKeepVoting(int masked) {
+        var step = plan().step(masked);
+        return step.risk() != Risk.DISASTER
+                && step.before() instanceof ClusterCheck.StillDown(var member)
+                && seen.health() instanceof ClusterHealth.Clear health
+                && health.member(member).filter(health::healthy).isPresent();
+    }
+
+    private List<Repeat> since(int masked) {
+        var repeats = new ArrayList<Repeat>();
+        repeats.add(new Repeat(
+                masked,
+                new Check.Anything(),
+                action(masked),
+                plan().step(masked).after()));
+        for (var number = masked + 1; number <= done(); number++) {
+            var step = plan().step(number);
+            var stays = last(Leaves.DATA).orElse(0) < number && !hasJoined(run, host, seen);
+            if (leaves(number) == Leaves.READY_TO_START || comparesStoredData(number)) {
+                repeats.add(new Repeat(number, step.before(), step.action(), step.after()));
+            } else if (leaves(number) == Leaves.NO_DATA && stays) {
+                repeats.add(new Repeat(number, step.before(), underAnotherName(step), step.after()));
+            }
+        }
+        return repeats;
+    }
+
+    /// etcd may have run meanwhile, so a comparison is repeated for as long as all data is where it was compared.
+    private boolean comparesStoredData(int number) {
+        var step = plan().step(number);
+        return !step.changes()
+                && step.after().details().contains(Detail.ALL_STORED_DATA)
+                && plan().steps().subList(number, Math.max(number, run.begun())).stream()
+                        .map(later -> leaves(later.action()))
+                        .noneMatch(leaves -> leaves == Leaves.NO_DATA || leaves == Leaves.PROCESS);
+    }
+
+    private Action underAnotherName(Step step) {
+        var aside = (Action.SetAside) step.action();
+        return new Action.SetAside(
+                host,
+                aside.dataDirectory(),
+                aside.suffix() + "-boot-" + bootId().substring(0, Math.min(8, bootId().length())));
+    }
+
+    /// Returns the last step that is done. A rename counts even if the boot came before its proof.
+    private int done() {
+        var next = run.mark().step();
+        return next <= run.begun()
+                        && action(next) instanceof Action.SetAside(var at, var directory, var suffix)
+                        && new HostCheck.DataEntry(at, directory, "member." + suffix).on(seen) instanceof Verdict.Holds
+                ? next
+                : next - 1;
+    }
+
+    private OptionalInt last(Leaves what) {
+        return IntStream.rangeClosed(1, done())
+                .filter(number -> leaves(number) == what)
+                .max();
+    }
+
+    private Leaves leaves(int number) {
+        return isHere(number) ? leaves(action(number)) : Leaves.LASTING;
+    }
+
+    private static Leaves leaves(Action action) {
+        return switch (action) {
+            case Action.Fence _, Action.StopMember _ -> Leaves.MASK;
+            case Action.SetAside _ -> Leaves.NO_DATA;
+            case Action.RestoreData _, Action.PutBack _ -> Leaves.DATA;
+            case Action.CommitLog _, Action.WriteSettings _, Action.WriteDropIn _, Action.UnmaskAndReload _ ->
+                Leaves.READY_TO_START;
+            case Action.Starts _, Action.UnmaskAndStart _ -> Leaves.PROCESS;
+            case Action.RemoveDropIn _,
+                    Action.RemoveSettings _,
+                    Action.Reload _,
+                    Action.Disable _,
+                    Action.Enable _,
+                    Action.CopyData _,
+                    Action.BackUpData _,
+                    Action.SendSnapshot _,
+                    Action.OnCluster _,
+                    Action.Look _ -> Leaves.LASTING;
+        };
+    }
+
+    private boolean isHere(int number) {
+        return action(number).effects().host().filter(host::equals).isPresent();
+    }
+
+    private Action action(int number) {
+        return plan().step(number).action();
+    }
+
+    private Plan plan() {
+        return run.request().plan();
+    }
+}
