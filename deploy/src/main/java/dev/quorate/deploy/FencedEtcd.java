@@ -53,6 +53,11 @@ record FencedEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort {
     }
 
     @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return etcd.isIntact(snapshot);
+    }
+
+    @Override
     public List<Snapshot> snapshots() {
         return etcd.snapshots();
     }

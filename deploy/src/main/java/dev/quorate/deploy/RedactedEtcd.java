@@ -68,6 +68,11 @@ record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPort {
     }
 
     @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return etcd.isIntact(snapshot);
+    }
+
+    @Override
     public List<Snapshot> snapshots() {
         return etcd.snapshots();
     }

@@ -1,5 +1,8 @@
 package dev.quorate.etcd;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -10,12 +13,27 @@ import java.util.Optional;
 final class Checksum {
     private static final int PAGE_BYTES = 512;
     private static final int SUM_BYTES = 32;
+    private static final int BUFFER_BYTES = 64 << 10;
 
     private final MessageDigest content = sha256();
     /// The latest bytes, at most 32 of them: they may be the sum, so they are not hashed yet.
     private byte[] end = {};
 
     private long length;
+
+    /// Returns the SHA-256 of a snapshot on disk. Empty if it cannot be read, or does not end with its own checksum.
+    static Optional<String> ofFile(Path snapshot) {
+        var checksum = new Checksum();
+        var buffer = new byte[BUFFER_BYTES];
+        try (var in = Files.newInputStream(snapshot)) {
+            for (var count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                checksum.add(buffer, 0, count);
+            }
+            return checksum.whole();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
 
     void add(byte[] bytes, int offset, int count) {
         length += count;

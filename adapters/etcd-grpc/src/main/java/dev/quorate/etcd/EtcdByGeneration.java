@@ -87,6 +87,11 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     }
 
     @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return today.isIntact(snapshot);
+    }
+
+    @Override
     public List<Snapshot> snapshots() {
         return today.snapshots();
     }

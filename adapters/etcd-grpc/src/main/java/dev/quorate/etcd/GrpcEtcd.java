@@ -12,8 +12,10 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import io.grpc.StatusRuntimeException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every look and call has a connection of its
 /// own.
@@ -80,6 +82,11 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     @Override
     public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
         return calls.make(call, via, still, transfer);
+    }
+
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return Checksum.ofFile(Path.of(snapshot.path())).equals(Optional.of(snapshot.sha256()));
     }
 
     @Override

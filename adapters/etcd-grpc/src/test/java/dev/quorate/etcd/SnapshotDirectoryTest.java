@@ -60,6 +60,19 @@ final class SnapshotDirectoryTest {
     }
 
     @Test
+    void a_bit_that_flips_on_the_disk_later_shows_in_the_checksum_of_the_file() throws Exception {
+        var kept = keep("kept.db", snapshot(), NOON).orElseThrow();
+        var file = Path.of(kept.path());
+        assertThat(Checksum.ofFile(file)).contains(kept.sha256());
+
+        var rotten = snapshot();
+        rotten[7] ^= 1;
+        Files.write(file, rotten);
+
+        assertThat(Checksum.ofFile(file)).isEmpty();
+    }
+
+    @Test
     void only_we_may_read_it() throws Exception {
         keep("kept.db", snapshot(), NOON);
         for (var file : List.of("kept.db", "kept.db.properties")) {

@@ -62,7 +62,7 @@ try_user() { id -- "$1" >/dev/null 2>&1 || no "there is no user $1"; }
 # A unit may fetch its files before each start, see other paths than we do, or have more rights than its user.
 lacks() { # UNIT CLAUSE
   ! systemctl show --value --property=ExecStartPre,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths,SupplementaryGroups,AmbientCapabilities \
-    -- "$1" | grep -qvx '0\?' || untried "$2, but the unit may provide for that"
+    -- "$1" 2>/dev/null | grep -qvx '0\?' || untried "$2, but the unit may provide for that"
   no "$2"
 }
 

@@ -26,9 +26,16 @@ public record Diagnosis(String why, String cure) {
                                 .diagnosis()));
     }
 
-    /// Diagnoses why the other members cannot talk to a member whose etcd may be running: its peer certificate has
-    /// expired or is for another host.
+    /// Diagnoses why the other members cannot talk to a member whose etcd may be running: a peer port is blocked, or
+    /// its peer certificate has expired or is for another host.
     public static Optional<Diagnosis> betweenMembers(ClusterState seen, HostView.Reached host) {
+        return host.facts().symptoms().blockedPorts().stream()
+                .findFirst()
+                .map(port -> new Diagnosis(port.words(), "check " + port.cure()))
+                .or(() -> peerCertificate(seen, host));
+    }
+
+    private static Optional<Diagnosis> peerCertificate(ClusterState seen, HostView.Reached host) {
         return host.unit()
                 .flatMap(unit -> host.facts()
                         .symptoms()

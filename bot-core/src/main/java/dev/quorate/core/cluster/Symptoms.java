@@ -23,7 +23,8 @@ public record Symptoms(
         long startSeconds,
         SortedSet<String> scriptFlags,
         List<String> lastLines,
-        Optional<Certificate> certificate) {
+        Optional<Certificate> certificate,
+        List<BlockedPort> blockedPorts) {
     public static final Symptoms NONE = new Symptoms(List.of(), new TreeSet<>(), "", 0, new TreeSet<>(), List.of());
 
     public Symptoms(
@@ -36,7 +37,20 @@ public record Symptoms(
         this(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, Optional.empty());
     }
 
+    /// Creates symptoms of a host whose peer port was not tried.
+    public Symptoms(
+            List<AbsentMount> absentMounts,
+            SortedSet<String> owners,
+            String result,
+            long startSeconds,
+            SortedSet<String> scriptFlags,
+            List<String> lastLines,
+            Optional<Certificate> certificate) {
+        this(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, List.of());
+    }
+
     public Symptoms {
+        blockedPorts = List.copyOf(blockedPorts);
         absentMounts = List.copyOf(absentMounts);
         owners = new TreeSet<>(owners);
         scriptFlags = new TreeSet<>(scriptFlags);
@@ -44,11 +58,17 @@ public record Symptoms(
     }
 
     public Symptoms saying(List<String> lines) {
-        return new Symptoms(absentMounts, owners, result, startSeconds, scriptFlags, lines, certificate);
+        return new Symptoms(absentMounts, owners, result, startSeconds, scriptFlags, lines, certificate, blockedPorts);
+    }
+
+    /// Returns a copy with the blocked ports between this member and the others.
+    public Symptoms cutOffBy(List<BlockedPort> blocked) {
+        return new Symptoms(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, certificate, blocked);
     }
 
     public Symptoms showing(Certificate shown) {
-        return new Symptoms(absentMounts, owners, result, startSeconds, scriptFlags, lastLines, Optional.of(shown));
+        return new Symptoms(
+                absentMounts, owners, result, startSeconds, scriptFlags, lastLines, Optional.of(shown), blockedPorts);
     }
 
     /// The first certificate in a file. `names` are the addresses and host names that it is for, none where it only

@@ -40,7 +40,8 @@ public final class HealthLooks {
     }
 
     public ClusterState at(Engine.Watched cluster) throws InterruptedException {
-        var seen = furthest.apply(new StoredData(cluster, clock).in(new Observer(cluster, clock).look(List.of())));
+        var read = furthest.apply(new StoredData(cluster, clock).in(new Observer(cluster, clock).look(List.of())));
+        var seen = new PeerPorts(new Trials(cluster.etcd(), cluster.hosts())).in(read);
         return seen.health() instanceof ClusterHealth.Clear health ? compared(cluster, seen, health) : seen;
     }
 

@@ -64,6 +64,11 @@ final class LastSeen implements EtcdPort {
     }
 
     @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return etcd.isIntact(snapshot);
+    }
+
+    @Override
     public List<Snapshot> snapshots() {
         return etcd.snapshots();
     }

@@ -57,6 +57,11 @@ record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
     }
 
     @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return etcd.isIntact(snapshot);
+    }
+
+    @Override
     public List<Snapshot> snapshots() {
         return etcd.snapshots();
     }

@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Probe;
@@ -39,21 +40,31 @@ public record Trials(EtcdPort etcd, HostPort hosts) {
     }
 
     private List<Readiness> once(List<Trial> trials) throws InterruptedException {
-        var probes = trials.stream()
-                .flatMap(trial -> trial.probes().stream())
+        var results =
+                probe(trials.stream().flatMap(trial -> trial.probes().stream()).toList());
+        var denials = denials(trials);
+        return trials.stream()
+                .map(trial -> trial.judge(results, trial.administration().map(denials::get), damaged(trial)))
+                .toList();
+    }
+
+    Map<Probe, Probe.Result> probe(List<Probe> probes) throws InterruptedException {
+        var byHost = probes.stream()
                 .distinct()
                 .collect(Collectors.groupingBy(Probe::host, TreeMap::new, Collectors.toList()));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Map<Probe, Probe.Result>>> visits = probes.entrySet().stream()
+            List<Future<Map<Probe, Probe.Result>>> visits = byHost.entrySet().stream()
                     .map(host -> threads.submit(() -> hosts.probe(host.getKey(), host.getValue(), HOST)))
                     .toList();
-            var denials = denials(trials);
             var results = new HashMap<Probe, Probe.Result>();
             Observer.all(visits).forEach(results::putAll);
-            return trials.stream()
-                    .map(trial -> trial.judge(results, trial.administration().map(denials::get)))
-                    .toList();
+            return results;
         }
+    }
+
+    /// A drill may suppose a snapshot that is not there.
+    private Optional<Snapshot> damaged(Trial trial) {
+        return trial.snapshot().filter(snapshot -> etcd.snapshots().contains(snapshot) && !etcd.isIntact(snapshot));
     }
 
     private Map<Url, String> denials(Collection<Trial> trials) {

@@ -17,11 +17,10 @@ final class LoneMemberText {
     /// Returns sentences with a leading space each, or an empty string unless the way back has ended at the lone start.
     static String of(Progress progress) {
         var number = progress.mark().step();
-        if (number < 1
-                || !progress.stays(number)
-                || !(progress.request().plan().step(number).action() instanceof Action.StartAlone start)) {
+        if (number < 1 || !progress.stays(number) || loneStart(progress, number).isEmpty()) {
             return "";
         }
+        var start = loneStart(progress, number).orElseThrow();
         return progress.left().contains(number + 1)
                 ? " " + start.host() + " keeps its data, but force-new-cluster may still be set there. Add no member"
                         + " before that is gone: `systemctl cat " + start.unit() + "` there shows my drop-in."
@@ -30,8 +29,12 @@ final class LoneMemberText {
 
     private static Optional<Integer> step(Progress progress) {
         return IntStream.rangeClosed(1, progress.begun())
-                .filter(number -> progress.request().plan().step(number).action() instanceof Action.StartAlone)
+                .filter(number -> loneStart(progress, number).isPresent())
                 .boxed()
                 .findFirst();
+    }
+
+    private static Optional<Action.StartAlone> loneStart(Progress progress, int number) {
+        return progress.request().plan().step(number).action().as(Action.StartAlone.class);
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BlockedPort;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
@@ -19,13 +20,18 @@ import java.util.stream.Stream;
 ///
 /// Two members with their data need only one direction, since each answers over the other's connection. A newcomer
 /// needs both.
-record PeerPaths(List<Link> links) {
+public final class PeerPaths {
+    private final List<Link> links;
+
+    private PeerPaths(List<Link> links) {
+        this.links = links;
+    }
 
     /// `host` is empty if the bot has no login there.
-    record Peer(Url url, Optional<Address> host, boolean hidesItsPort) {}
+    private record Peer(Url url, Optional<Address> host, boolean hidesItsPort) {}
 
-    record Link(Peer started, Peer other, boolean bothWays) {
-        private List<Path> paths() {
+    private record Link(Peer started, Peer other, boolean bothWays) {
+        List<Path> paths() {
             return List.of(new Path(other, started), new Path(started, other));
         }
     }
@@ -61,7 +67,8 @@ record PeerPaths(List<Link> links) {
         }
     }
 
-    static PeerPaths of(List<Need.Startable> starts, Set<Url> newcomers, ClusterState seen) {
+    /// `newcomers` are the peer URLs of those that need both directions.
+    public static PeerPaths of(List<Need.Startable> starts, Set<Url> newcomers, ClusterState seen) {
         var peers = new LinkedHashMap<Url, Peer>();
         starts.forEach(start -> peers.putIfAbsent(start.peerUrl(), peer(start.peerUrl(), start.host(), seen)));
         var started = List.copyOf(peers.values());
@@ -99,12 +106,12 @@ record PeerPaths(List<Link> links) {
         return links.stream().flatMap(link -> link.paths().stream());
     }
 
-    Stream<Probe> probes() {
+    public Stream<Probe> probes() {
         return paths().flatMap(path -> Stream.concat(path.connection().stream(), path.listener().stream()));
     }
 
-    /// Returns one obstacle for each port that is closed, with all who cannot reach it.
-    List<Readiness.Obstacle> obstacles(Map<Probe, Probe.Result> results) {
+    /// Returns each port whose blocking stands in the way, with all who cannot reach it.
+    public List<BlockedPort> blocked(Map<Probe, Probe.Result> results) {
         return links.stream()
                 .filter(link -> link.bothWays()
                         || link.paths().stream()
@@ -114,18 +121,11 @@ record PeerPaths(List<Link> links) {
                 .collect(Collectors.groupingBy(path -> path.to().url(), LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(paths -> obstacle(paths, results))
+                .map(paths -> new BlockedPort(
+                        paths.getFirst().to().url(),
+                        paths.stream().map(path -> path.from().url().address()).toList(),
+                        paths.getFirst().blocked(results).orElseThrow()))
                 .toList();
-    }
-
-    private static Readiness.Obstacle obstacle(List<Path> toOnePort, Map<Probe, Probe.Result> results) {
-        var to = toOnePort.getFirst().to().url();
-        var from = toOnePort.stream().map(path -> path.from().url().host()).collect(Collectors.joining(" and "));
-        return new Readiness.Obstacle(
-                from + " cannot connect to peer port " + to.port() + " on " + to.host() + ": "
-                        + toOnePort.getFirst().blocked(results).orElseThrow() + ".",
-                "Check the firewalls and the route from " + from + " to " + to.host() + ", TCP port " + to.port()
-                        + ".");
     }
 
     /// Names what was tried, if anything.

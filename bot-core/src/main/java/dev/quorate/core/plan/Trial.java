@@ -66,14 +66,23 @@ public final class Trial {
                 : Optional.empty();
     }
 
-    /// `denial` is why etcd does not let the bot change the members. A probe without a result counts for nothing.
-    public Readiness judge(Map<Probe, Probe.Result> results, Optional<String> denial) {
+    /// Returns the snapshot that the steps send to the hosts, if any.
+    public Optional<Snapshot> snapshot() {
+        return needs(Need.SnapshotFile.class).findFirst().flatMap(need -> snapshot(need.path()));
+    }
+
+    /// `denial` is why etcd does not let the bot change the members; `damaged` is the snapshot, if it no longer fits
+    /// its checksum. A probe without a result counts for nothing.
+    public Readiness judge(Map<Probe, Probe.Result> results, Optional<String> denial, Optional<Snapshot> damaged) {
         var obstacles = new ArrayList<Readiness.Obstacle>();
         var tried = new ArrayList<String>();
         var untried = new ArrayList<String>();
         denial.ifPresent(why -> obstacles.add(new Readiness.Obstacle(
                 "etcd does not let me change its members: " + why + ".",
                 "Give my user or my certificate etcd's role `root`, or correct `auth` in my configuration.")));
+        damaged.ifPresent(snapshot -> obstacles.add(new Readiness.Obstacle(
+                "The snapshot " + snapshot.path() + " is damaged: it does not fit its checksum.",
+                "Put a good copy of that file back, or name an older snapshot.")));
         ofSteps()
                 .distinct()
                 .forEach(probe -> Optional.ofNullable(results.get(probe)).ifPresent(result -> {
@@ -93,7 +102,8 @@ public final class Trial {
         if (!results.isEmpty()) {
             tried.sort(null);
             administration().ifPresent(_ -> tried.add("my rights in etcd"));
-            obstacles.addAll(paths.obstacles(results));
+            paths.blocked(results)
+                    .forEach(port -> obstacles.add(new Readiness.Obstacle(port.words(), "Check " + port.cure())));
             paths.tried(results).ifPresent(tried::add);
             paths.untried(results).ifPresent(untried::add);
         }

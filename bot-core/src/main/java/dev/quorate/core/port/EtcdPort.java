@@ -62,4 +62,9 @@ public interface EtcdPort {
 
     /// The snapshots of this cluster in the state directory that were complete and verified, the newest first.
     List<Snapshot> snapshots();
+
+    /// Reads one of those files through, and returns whether it still has the checksum that it was saved with.
+    default boolean isIntact(Snapshot snapshot) {
+        return true;
+    }
 }

@@ -64,6 +64,15 @@ final class RefusalsLabTest {
     }
 
     @Test
+    void a_host_whose_peer_port_the_others_cannot_reach() throws InterruptedException {
+        try (var bot = LabBot.in(folder, Map.of())) {
+            Lab.killSecond();
+            Lab.hurt(2, "close-peer-port");
+            refuses(bot, ASK, "10.0.1.1 and 10.0.1.3 cannot connect to peer port 2380 on 10.0.1.2");
+        }
+    }
+
+    @Test
     void a_host_whose_key_is_not_the_one_that_is_known() throws InterruptedException, IOException {
         var swapped = Files.readString(Lab.STATE.resolve("known_hosts"))
                 .replace("10.0.1.2 ", "10.0.1.x ")

@@ -43,6 +43,8 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     private final AtomicInteger acts = new AtomicInteger();
     /// By how many entries each learner is behind what the cluster says of it.
     public volatile long learnersLag;
+
+    public volatile boolean snapshotsIntact = true;
     /// The cluster's database, if the test needs a large one.
     public volatile Optional<LargeDatabase> database = Optional.empty();
 
@@ -139,6 +141,11 @@ public final class PortInterceptor implements EtcdPort, HostPort {
             Thread.currentThread().interrupt();
             return new Outcome.NotNow("No snapshot was kept.");
         }
+    }
+
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return snapshotsIntact;
     }
 
     @Override

@@ -1,0 +1,152 @@
+package dev.quorate.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.contract.SmallDisk;
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Probe;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the real try.sh behind a real sshd.
+final class HostTrialTest {
+    private static final Address HOST = ScriptedHost.ADDRESS;
+    private static final Probe.Result MET = new Probe.Result.Met();
+    private static final String UNIT = "quorate-no-such.service";
+
+    @TempDir
+    private Path temporary;
+
+    private Path files;
+    private ScriptedHost host;
+    private SshHosts hosts;
+
+    @BeforeEach
+    void a_host() throws IOException {
+        files = Files.createDirectory(temporary.toRealPath().resolve("files"));
+        host = new ScriptedHost(temporary);
+        host.behave(shell -> shell.runForReal(System.getenv("PATH"), _ -> {}));
+        hosts = new SshHosts(
+                new SshSettings("root", host.privateKey(), host.knownHosts(), host.port(), Map.of()), new TestClock());
+    }
+
+    @AfterEach
+    void hang_up() throws IOException {
+        hosts.close();
+        host.close();
+    }
+
+    private Probe.Result result(Probe probe) {
+        return hosts.probe(HOST, List.of(probe), Duration.ofSeconds(30)).get(probe);
+    }
+
+    private static Probe.Result unmet(String why) {
+        return new Probe.Result.Unmet(why);
+    }
+
+    @Test
+    void each_need_gets_its_own_answer_in_one_visit_and_nothing_is_written() throws IOException {
+        var file = Files.writeString(files.resolve("file"), "x");
+        var missing = new Probe.Directory(HOST, files + "/not/yet");
+        var blocked = new Probe.Directory(HOST, file + "/below");
+        var nobody = new Probe.User(HOST, "quorate-nobody");
+        var data = new Probe.WritableData(HOST, files.toString());
+
+        var results = hosts.probe(HOST, List.of(missing, blocked, nobody, data), Duration.ofSeconds(30));
+
+        assertThat(results)
+                .isEqualTo(Map.of(
+                        missing,
+                        MET,
+                        blocked,
+                        unmet(file + " is not a directory"),
+                        nobody,
+                        unmet("there is no user quorate-nobody"),
+                        data,
+                        MET));
+        assertThat(host.lines()).hasSize(1);
+        assertThat(files.toFile().list()).containsExactly("file");
+    }
+
+    @Test
+    void a_directory_that_others_can_write_is_named() throws IOException {
+        assertThat(result(new Probe.RootsDirectory(HOST, files.toString()))).isEqualTo(MET);
+        Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        assertThat(result(new Probe.RootsDirectory(HOST, files.toString())))
+                .isEqualTo(unmet("others than root can write in " + files));
+        assertThat(result(new Probe.WritableData(HOST, files.toString())).toString())
+                .contains("Unmet", "others than root can write in files");
+    }
+
+    @Test
+    void data_on_a_read_only_disk_cannot_be_set_aside() throws IOException {
+        var data = files.resolve("etcd");
+        try (var _ = new SmallDisk(data, 1, "ro")) {
+            if (!SmallDisk.isRoot()) {
+                Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("r-x------"));
+            }
+            assertThat(result(new Probe.MovableData(HOST, data.toString())))
+                    .isEqualTo(unmet(data + " is read-only, also for root"));
+        }
+    }
+
+    @Test
+    void space_is_measured_where_a_missing_directory_would_be_made() {
+        assertThat(result(new Probe.Space(HOST, files + "/etcd", 1))).isEqualTo(MET);
+        assertThat(result(new Probe.Space(HOST, files + "/etcd", 1L << 60)).toString())
+                .contains("Unmet", "the disk of " + files, "1099511627776 MiB are needed");
+    }
+
+    @Test
+    void a_missing_program_or_certificate_is_named() throws IOException {
+        var file = Files.createFile(files.resolve("etcd"));
+
+        assertThat(result(new Probe.Program(HOST, UNIT, "/bin/sh"))).isEqualTo(MET);
+        assertThat(result(new Probe.Program(HOST, UNIT, file.toString())))
+                .isEqualTo(unmet("the program " + file + " is missing or not executable"));
+        assertThat(result(new Probe.Certificate(HOST, UNIT, file.toString(), "root")))
+                .isEqualTo(unmet(file + " is missing or empty"));
+    }
+
+    @Test
+    void an_idle_port_is_told_from_an_open_one() throws IOException {
+        Url url;
+        try (var socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            url = new Url("http", HOST.value(), socket.getLocalPort());
+            assertThat(result(new Probe.Connection(HOST, url))).isEqualTo(MET);
+            assertThat(result(new Probe.Listener(HOST, url.port()))).isEqualTo(MET);
+        }
+
+        assertThat(result(new Probe.Connection(HOST, url))).isEqualTo(new Probe.Result.Reset());
+        assertThat(result(new Probe.Listener(HOST, url.port()))).isInstanceOf(Probe.Result.Unmet.class);
+    }
+
+    @Test
+    void a_path_that_leads_upwards_is_never_sent() {
+        assertThat(result(new Probe.Directory(HOST, "/run/../etc"))).isInstanceOf(Probe.Result.Untried.class);
+        assertThat(host.lines()).noneMatch(line -> line.contains("/run/../etc"));
+    }
+
+    @Test
+    void a_refusal_of_sudo_is_no_answer_about_the_need() {
+        host.behave(shell -> {
+            shell.complain("sudo: a password is required\n");
+            shell.exit(1);
+        });
+
+        assertThat(result(new Probe.Reload(HOST)).toString()).contains("Unreached", "a password is required");
+    }
+}

@@ -1,0 +1,24 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+
+/// A peer port that these hosts cannot connect to. `why` is one clause.
+public record BlockedPort(Url port, List<Address> from, String why) {
+    public BlockedPort {
+        from = List.copyOf(from);
+    }
+
+    public String words() {
+        return sources() + " cannot connect to peer port " + port.port() + " on " + port.host() + ": " + why + ".";
+    }
+
+    /// Returns what to check, with the final period.
+    public String cure() {
+        return "the firewalls and the route from " + sources() + " to " + port.host() + ", TCP port " + port.port()
+                + ".";
+    }
+
+    private String sources() {
+        return String.join(" and ", from.stream().map(Address::value).toList());
+    }
+}
