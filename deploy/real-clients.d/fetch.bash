@@ -1,0 +1,43 @@
+# shellcheck shell=bash disable=SC2154  # prepare.bash has `tools`
+# Fetches the clients into the user's cache. They are only unpacked, because installing them would start services.
+
+kube_apiserver=$tools/kubernetes-1.34.3/kube-apiserver
+patroni_packages=$tools/patroni-packages
+
+fetch_for() { # STORY
+  local tool
+  for tool in curl jq openssl; do
+    command -v "$tool" >/dev/null || install_missing "$tool" || stop 2 "$tool is needed: install it and call me again."
+  done
+  if [[ $1 == patroni-* ]]; then fetch_patroni; else fetch_kube_apiserver; fi
+}
+
+fetch_kube_apiserver() (
+  [[ ! -x $kube_apiserver ]] || exit 0
+  [[ $(uname -m) == x86_64 ]] || stop 2 "I fetch kube-apiserver for amd64 only: put version 1.34.3 at $kube_apiserver."
+  # shellcheck disable=SC2317  # unpack_conda calls it
+  download_failed() { stop 2 "$1"; }
+  local part=${kube_apiserver%/*}.part
+  say "fetching kube-apiserver from conda-forge into $tools (once)"
+  rm -rf "$part"
+  unpack_conda linux-64/kubernetes-server-1.34.3-h6950dcc_0.conda 631a0431adb3dde7c9599b4dc0f8b8b2c53d2c7bb3b1dc558f66adef0024c907 \
+    "$part" bin/kube-apiserver
+  mv -T "$part/bin" "${kube_apiserver%/*}"
+  rm -r "$part"
+)
+
+# Downloads Patroni, PostgreSQL and whatever else of theirs this machine lacks. apt checks the signatures.
+fetch_patroni() {
+  [[ -x /usr/bin/python3 ]] || install_missing python3 || stop 2 "python3 is needed: install it and call me again."
+  command -v ss >/dev/null || install_missing iproute2 || stop 2 "ss is needed: install iproute2 and call me again."
+  [[ ! -d $patroni_packages ]] || return 0
+  local part=$patroni_packages.part server
+  say "fetching Patroni and PostgreSQL with apt into $tools (once; nothing is installed)"
+  rm -rf "$part"
+  mkdir -p "$part/partial"
+  apt-get -qq update >/dev/null
+  server=$(apt-cache depends postgresql | grep -om1 'postgresql-[0-9]\+') || stop 2 "apt knows no package postgresql."
+  apt-get -qq -y --download-only --reinstall --no-install-recommends -o Dir::Cache::Archives="$part" -o APT::Sandbox::User=root \
+    install patroni python3-etcd "$server" "${server/-/-client-}" >/dev/null || stop 2 "apt could not download Patroni and PostgreSQL."
+  mv -T "$part" "$patroni_packages"
+}

@@ -1,0 +1,80 @@
+# shellcheck shell=bash disable=SC2154  # the other parts have `work`, `lab`, `members` and `near`
+# Two Patroni nodes with PostgreSQL, which log in to the lab's etcd with a password. All timeouts are Patroni's defaults.
+
+# The life of the leader's key. A primary that cannot renew it has stepped down by then.
+patroni_ttl=30
+
+start_patroni() {
+  local package
+  unpacked=$work/packages
+  for package in "$patroni_packages"/*.deb; do dpkg-deb --extract "$package" "$unpacked"; done
+  postgres_bin=$(echo "$unpacked"/usr/lib/postgresql/*/bin)
+  libraries=$unpacked/usr/lib/$(uname -m)-linux-gnu
+  install -d -m 700 -o nobody "$work/patroni"
+  start_node 1
+  primary=$!
+  within 120 node_is 1 primary || stop 2 "Patroni has no primary: $(tail -n 3 "$work/patroni1.log")"
+  sql 1 'create table trial (number bigint primary key)'
+  start_node 2
+  within 120 node_is 2 replica || stop 2 "Patroni has no replica: $(tail -n 3 "$work/patroni2.log")"
+  start_writing insert
+}
+
+start_node() { # NODE
+  local folder=$work/patroni hosts
+  hosts=$(printf '%s:2379,' "${members[@]}")
+  cat >"$folder/$1.yaml" <<END
+scope: trial
+name: node$1
+restapi: {listen: "$near:801$1", connect_address: "$near:801$1"}
+etcd3: {hosts: "${hosts%,}", username: root, password: "$(<"$lab/etcd-password")"}
+bootstrap:
+  dcs: {ttl: $patroni_ttl, loop_wait: 10, retry_timeout: 10}
+  initdb: [no-sync]
+  pg_hba: ["host all all $near/32 trust", "host replication all $near/32 trust"]
+postgresql:
+  listen: $near:544$1
+  connect_address: $near:544$1
+  data_dir: $folder/data$1
+  bin_dir: $postgres_bin
+  pgpass: $folder/pgpass$1
+  basebackup: {checkpoint: fast}
+  authentication: {superuser: {username: postgres}, replication: {username: replicator}}
+  parameters: {unix_socket_directories: $folder}
+END
+  chown nobody "$folder/$1.yaml"
+  setpriv --reuid=nobody --regid=nogroup --clear-groups env --ignore-environment --chdir="$folder" PATH=/usr/bin:/bin HOME="$folder" \
+    LD_LIBRARY_PATH="$libraries" PYTHONPATH="$unpacked/usr/lib/python3/dist-packages" \
+    /usr/bin/python3 "$unpacked/usr/bin/patroni" "$folder/$1.yaml" >"$work/patroni$1.log" 2>&1 </dev/null &
+}
+
+node_is() { curl --silent --fail --max-time 2 --noproxy '*' --output /dev/null "http://$near:801$1/$2"; } # NODE ROLE
+
+sql() { # NODE STATEMENT
+  LD_LIBRARY_PATH=$libraries PGCONNECT_TIMEOUT=5 PGOPTIONS='-c statement_timeout=10s' \
+    "$postgres_bin/psql" --no-psqlrc --quiet --no-align --tuples-only --host="$near" --port="544$1" --username=postgres --command="$2"
+}
+
+insert() { sql 1 "insert into trial values ($1)"; } # NUMBER
+
+member_of_primary() { ss -Htnp state established 'dport = :2379' | grep -F "pid=$primary," | grep -oPm1 '10\.0\.1\.[1-3](?=:2379)'; }
+
+has_all_rows() { sql "$1" 'select number from trial' >"$work/rows$1" && (($(lacking "$work/owed" "$work/rows$1") == 0)); } # NODE
+
+check_patroni() { # STORY STARTED: when the primary's PostgreSQL started
+  local node member leader
+  tell "watching Patroni for $patroni_ttl s"
+  sleep "$patroni_ttl"
+  stop_writing
+  ! grep -im1 demot "$work/patroni1.log" || ends_wrong "the primary was demoted."
+  { node_is 1 primary && node_is 2 replica; } || ends_wrong "the nodes do not have their roles any more."
+  [[ $(sql 1 'select pg_postmaster_start_time()') == "$2" ]] || ends_wrong "the primary was restarted."
+  [[ ! -s $work/refused.log ]] || ends_wrong "an insert failed: $(head -n 1 "$work/refused.log")"
+  cut -d' ' -f1 "$work/acknowledged" >"$work/owed"
+  for node in 1 2; do within 30 has_all_rows "$node" || ends_wrong "node$node lacks $(lacking "$work/owed" "$work/rows$node") acknowledged inserts."; done
+  for member in "${members[@]}"; do
+    leader=$(range_on "$member" '{key: "/service/trial/leader"}' | jq -r '.kvs[]?.value | @base64d') || true
+    [[ $leader == node1 ]] || ends_wrong "$member has '$leader' as Patroni's leader, not node1."
+  done
+  add_row "$1" "$(lacking "$work/owed" "$work/rows1")" 0 0
+}

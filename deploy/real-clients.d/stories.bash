@@ -1,0 +1,72 @@
+# shellcheck shell=bash disable=SC2154  # the other parts have `work` and `members`
+# The stories. Each breaks a cluster under a client that writes, lets Quorate repair it, and checks the client.
+
+for_kubernetes=(--etcd 3.6.17)
+
+replace_wiped() { # HOST
+  deploy_lab break "$1" wipe >/dev/null
+  repair "replace member $1"
+}
+
+story_kube_replace() {
+  set_stage "${for_kubernetes[@]}"
+  start_apiserver
+  replace_wiped 10.0.1.2
+  check_kubernetes kube-replace 0
+}
+
+story_kube_recover() {
+  local host
+  set_stage "${for_kubernetes[@]}"
+  start_apiserver
+  deploy_lab break 10.0.1.2 kill >/dev/null
+  # From here on every write needs 10.0.1.1, so the survivor holds all that was ever acknowledged.
+  await_writes 5
+  deploy_lab break 10.0.1.3 kill >/dev/null
+  for host in 10.0.1.2 10.0.1.3; do deploy_lab ssh "$host" sudo find /var/lib/etcd -mindepth 1 -delete; done
+  repair 'recover cluster from 10.0.1.1'
+  check_kubernetes kube-recover 0
+}
+
+# The second restore must not hand out the revisions of the first again.
+story_kube_restore() {
+  local saved from round
+  set_stage "${for_kubernetes[@]}"
+  start_apiserver
+  saved=$(acknowledged)
+  repair 'save snapshot'
+  for round in first second; do
+    await_writes 50
+    from=$(acknowledged)
+    deploy_lab break all kill >/dev/null
+    repair_from_snapshot "$saved"
+    check_kubernetes "kube-restore, $round" "$from"
+    [[ $round == second ]] || start_writing create_config_map
+  done
+}
+
+# The card gives up what was written after the snapshot. Nothing is acknowledged while all members are down.
+repair_from_snapshot() { # WRITES-BEFORE-THE-SNAPSHOT
+  tail -n +$(($1 + 1)) "$work/acknowledged" | cut -d' ' -f1 >"$work/given-up"
+  repair 'restore cluster from latest'
+}
+
+# With the suite's own etcd, which is as old as its Patroni.
+story_patroni_replace() {
+  local started member
+  set_stage --auth
+  start_patroni
+  started=$(sql 1 'select pg_postmaster_start_time()')
+  member=$(within 30 member_of_primary) || stop 2 "the primary has no connection to etcd."
+  replace_wiped "$member"
+  check_patroni patroni-replace "$started"
+}
+
+story_busy_replace() {
+  set_stage "${for_kubernetes[@]}" --tls --auth --load
+  start_apiserver
+  replace_wiped 10.0.1.2
+  deploy_lab load stop >/dev/null
+  deploy_lab load check || ends_wrong "a member lacks writes of the lab's own load."
+  check_kubernetes busy-replace 0
+}
