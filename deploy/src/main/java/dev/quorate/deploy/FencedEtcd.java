@@ -12,6 +12,7 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Refuses changes to etcd once this bot has lost leadership. The database cannot keep a stalled bot away from etcd,
@@ -38,6 +39,11 @@ record FencedEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort {
     @Override
     public StoredMembers members(Url endpoint, Duration deadline) {
         return etcd.members(endpoint, deadline);
+    }
+
+    @Override
+    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+        return etcd.mayAdminister(endpoint, deadline);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.quorate.core.port.Outcome;
 import dev.quorate.core.redaction.Redaction;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Redacts etcd's own messages, because they go on cards and into the record, and an error may quote the request.
 /// Member names, IDs and URLs stay unchanged, because plans are built from them.
@@ -45,6 +46,11 @@ record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPort {
     @Override
     public StoredMembers members(Url endpoint, Duration deadline) {
         return etcd.members(endpoint, deadline);
+    }
+
+    @Override
+    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+        return etcd.mayAdminister(endpoint, deadline).map(redaction::line);
     }
 
     @Override

@@ -76,6 +76,12 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     }
 
     @Override
+    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+        var time = new Time(deadline);
+        return port(generation(endpoint, deadline)).mayAdminister(endpoint, time.left());
+    }
+
+    @Override
     public Outcome call(EtcdCall call, Url via, Duration deadline) {
         var time = new Time(deadline);
         return port(generation(via, deadline)).call(call, via, time.left());

@@ -82,10 +82,11 @@ record Failure(Status.Code code, String text, List<Throwable> causes) {
             case PERMISSION_DENIED, UNAUTHENTICATED -> true;
             case INVALID_ARGUMENT ->
                 says("user name is empty") || says("invalid user ID or password") || says("auth store is old");
-            case FAILED_PRECONDITION -> says("authentication failed");
+            case FAILED_PRECONDITION -> says("authentication failed") || says("user name not found");
+            // Older releases send the errors of their maintenance calls without a code.
+            case UNKNOWN -> text.startsWith("auth:");
             case OK,
                     CANCELLED,
-                    UNKNOWN,
                     DEADLINE_EXCEEDED,
                     NOT_FOUND,
                     ALREADY_EXISTS,

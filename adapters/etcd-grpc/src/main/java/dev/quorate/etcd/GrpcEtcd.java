@@ -26,6 +26,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final HashCall hashCall;
     private final History history;
     private final StoredList storedList;
+    private final RootCheck rootCheck;
     private final Calls calls;
     private final SnapshotDirectory snapshotDirectory;
 
@@ -39,6 +40,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         hashCall = new HashCall(dialer, logins);
         history = new History(dialer, logins);
         storedList = new StoredList(dialer, logins);
+        rootCheck = new RootCheck(dialer, logins);
         calls = new Calls(dialer, logins, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 
@@ -72,6 +74,12 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         return calling.within(deadline, () -> storedList.at(endpoint, deadline))
                 .orElseGet(() ->
                         new StoredMembers.Unread(SilenceCause.late(deadline).clause()));
+    }
+
+    @Override
+    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+        return calling.within(deadline, () -> rootCheck.denial(endpoint, deadline))
+                .flatMap(why -> why);
     }
 
     @Override

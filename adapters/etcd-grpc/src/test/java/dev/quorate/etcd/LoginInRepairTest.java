@@ -69,6 +69,32 @@ final class LoginInRepairTest {
     }
 
     @Test
+    void root_by_certificate_needs_no_login_at_all() throws InterruptedException {
+        var made = new Certificates("authority", folder);
+        List.of("member", "root", "guest", "stranger").forEach(name -> made.sign(name, "127.0.0.1"));
+        cluster = RealCluster.start(
+                "https",
+                1,
+                List.of(
+                        "--bcrypt-cost=4",
+                        "--client-cert-auth",
+                        "--trusted-ca-file=" + made.ca(),
+                        "--cert-file=" + made.certificate("member"),
+                        "--key-file=" + made.key("member")));
+        first = cluster.endpoints().getFirst();
+        var etcd = bot(tls(made, "root"), Optional.empty());
+        until(etcd, first, LoginInRepairTest::isCurrent);
+        Users.require(first, new Trust(tls(made, "root")));
+
+        assertThat(etcd.mayAdminister(first, PATIENCE)).isEmpty();
+        for (var name : List.of("guest", "stranger")) {
+            assertThat(bot(tls(made, name), Optional.empty()).mayAdminister(first, PATIENCE))
+                    .contains("permission denied: the configured user needs the role root");
+        }
+        joinsAndIsPromoted(etcd, etcd);
+    }
+
+    @Test
     void an_expired_token_is_replaced_within_the_look() throws InterruptedException, IOException {
         var key = Files.writeString(folder.resolve("key"), "a key that all members share");
         start(1, "--auth-token=jwt,sign-method=HS256,ttl=2s,priv-key=" + key);
@@ -151,10 +177,14 @@ final class LoginInRepairTest {
     }
 
     private void joinsAndIsPromoted() throws InterruptedException {
+        joinsAndIsPromoted(bot(), bot());
+    }
+
+    private void joinsAndIsPromoted(GrpcEtcd adding, GrpcEtcd etcd) throws InterruptedException {
         var peerUrl = new Url("http", "127.0.0.1", RealCluster.freePort());
-        assertThat(bot().call(new EtcdCall.Add(peerUrl, true), first, PATIENCE)).isInstanceOf(Outcome.Done.class);
+        assertThat(adding.call(new EtcdCall.Add(peerUrl, true), first, PATIENCE))
+                .isInstanceOf(Outcome.Done.class);
         var learner = cluster.join(peerUrl);
-        var etcd = bot();
         until(etcd, first, LoginInRepairTest::isCurrent);
         var seen = until(
                 etcd,
@@ -198,7 +228,16 @@ final class LoginInRepairTest {
     }
 
     private GrpcEtcd bot(Optional<EtcdAccess.Login> login) {
-        var etcd = new GrpcEtcd(new EtcdAccess(Optional.empty(), login, folder.resolve("snapshots")), clock);
+        return bot(Optional.empty(), login);
+    }
+
+    private static Optional<EtcdAccess.Tls> tls(Certificates made, String name) {
+        var client = new EtcdAccess.ClientCertificate(made.certificate(name), made.key(name));
+        return Optional.of(new EtcdAccess.Tls(made.ca(), Optional.of(client)));
+    }
+
+    private GrpcEtcd bot(Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login) {
+        var etcd = new GrpcEtcd(new EtcdAccess(tls, login, folder.resolve("snapshots")), clock);
         opened.add(etcd);
         return etcd;
     }

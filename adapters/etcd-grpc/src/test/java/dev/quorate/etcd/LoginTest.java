@@ -66,6 +66,22 @@ final class LoginTest {
     }
 
     @Test
+    void only_root_may_change_the_members_and_asking_writes_nothing() {
+        assertThat(as(Optional.empty()).mayAdminister(endpoint, DEADLINE)).isEmpty();
+        requireLogin();
+        assertThat(as(Optional.of(Users.GUEST)).mayAdminister(endpoint, DEADLINE))
+                .contains("permission denied: the configured user needs the role root");
+        assertThat(as(Optional.empty()).mayAdminister(endpoint, DEADLINE))
+                .contains("permission denied: etcd asks for a user and none is configured");
+
+        var root = as(Optional.of(ROOT));
+        var first = index(root);
+        var perLook = index(root) - first;
+        assertThat(root.mayAdminister(endpoint, DEADLINE)).isEmpty();
+        assertThat(index(root)).isEqualTo(first + 2 * perLook);
+    }
+
+    @Test
     void root_looks_and_changes_and_saves() {
         requireLogin();
         var etcd = as(Optional.of(ROOT));
@@ -107,6 +123,10 @@ final class LoginTest {
 
     private EndpointView.Silent silent(GrpcEtcd etcd) {
         return (EndpointView.Silent) etcd.look(endpoint, DEADLINE);
+    }
+
+    private long index(GrpcEtcd etcd) {
+        return ((EndpointView.Answered) etcd.look(endpoint, DEADLINE)).status().raftIndex();
     }
 
     private boolean isCurrent(GrpcEtcd etcd) {

@@ -7,6 +7,7 @@ import io.etcd.jetcd.api.AuthRoleAddRequest;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.grpc.Channel;
+import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 
 /// Switches etcd's authentication on, with one user who has the role root and one who may do nothing.
@@ -17,10 +18,21 @@ final class Users {
     private Users() {}
 
     static void require(Url endpoint) {
-        RawGrpc.to(endpoint, Users::require);
+        RawGrpc.to(endpoint, channel -> require(channel));
     }
 
-    static void require(Channel channel) {
+    static void require(Url endpoint, Trust trust) {
+        var channel = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+                .sslContext(trust.context())
+                .build();
+        try {
+            require(channel);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static void require(Channel channel) {
         var auth = AuthGrpc.newBlockingStub(channel).withDeadline(Waits.deadline(Duration.ofSeconds(30)));
         add(auth, ROOT, "root");
         add(auth, GUEST, "nothing");

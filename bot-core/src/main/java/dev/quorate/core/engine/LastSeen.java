@@ -13,6 +13,7 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Remembers the member list that an endpoint reported last, for completion while typing. No decision uses it.
 final class LastSeen implements EtcdPort {
@@ -51,6 +52,11 @@ final class LastSeen implements EtcdPort {
     @Override
     public StoredMembers members(Url endpoint, Duration deadline) {
         return etcd.members(endpoint, deadline);
+    }
+
+    @Override
+    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+        return etcd.mayAdminister(endpoint, deadline);
     }
 
     @Override
