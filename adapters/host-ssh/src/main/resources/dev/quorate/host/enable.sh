@@ -25,7 +25,7 @@ if [ -f "/run/systemd/generator/$unit" ]; then
     rm -f -- "$link" && mkdir -p -- "${link%/*}" || exit 4
     if [ "$way" = disable ]; then ln -s /dev/null "$link"; else [ -L "$generated" ] || ln -s "/run/systemd/generator/$unit" "$link"; fi || exit 4
   done
-  systemctl daemon-reload || exit 4
+  sync -f /etc/systemd/system && systemctl daemon-reload || exit 4
   echo "$unit is ${way}d"
   exit 0
 fi
@@ -40,5 +40,7 @@ case $way-$after in
     echo "$unit is ${after:-not known here}" >&2
     [ "$after" = "$before" ] && exit 3 || exit 4 ;;
 esac
+# The next steps take the data away, which may lie on another disk: after a power cut the link must be gone too.
+sync -f /etc/systemd/system || exit 4
 echo "$unit is $after"
 exit 0

@@ -154,7 +154,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         }
         var id = data.wal().get().cluster();
         if (!id.equals(cluster.id())) {
-            return new OtherId(seen, cluster).standing(host, data, id, isOlderThanAllOthers(data));
+            return new OtherId(seen, cluster).standing(host, data, id);
         }
         if (data.end().isEmpty() && data.database().isEmpty()) {
             return data.damaged() ? new Ruined() : new Unread();

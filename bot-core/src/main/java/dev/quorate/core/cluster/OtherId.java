@@ -5,13 +5,11 @@ import dev.quorate.core.cluster.HostView.DataDirectory;
 /// Compares a running cluster with data under another cluster id. Revisions say nothing here: a restore lets them jump
 /// or go back. What counts is which id came later.
 record OtherId(ClusterState seen, ClusterHealth.Clear cluster) {
-    /// `isOlder`: whether the data was last written before that of all healthy members was created.
-    Copies.Standing standing(HostView host, DataDirectory data, ClusterId id, boolean isOlder) {
+    Copies.Standing standing(HostView host, DataDirectory data, ClusterId id) {
         var lineage = seen.lineage();
         var isLacking = lineage.knows(id)
                 ? lineage.knows(cluster.id()) && !lineage.supersedes(cluster.id(), id)
-                : isOlder
-                        && Lineage.foundedBy(host).filter(cluster.id()::equals).isPresent();
+                : isBootstrappedAgain(host);
         if (!isLacking) {
             return new Copies.Covered();
         }
@@ -21,6 +19,13 @@ record OtherId(ClusterState seen, ClusterHealth.Clear cluster) {
         return data.database().filter(stored -> stored.revision() <= 1).isPresent()
                 ? new Copies.Covered()
                 : new Copies.Apart(why(id));
+    }
+
+    /// An unknown id is a stranger's, or that of a restore by hand. It counts only next to a cluster that came from
+    /// this host's own static list, and is empty or has lost data.
+    private boolean isBootstrappedAgain(HostView host) {
+        return Lineage.foundedBy(host).filter(cluster.id()::equals).isPresent()
+                && (cluster.revision() == 1 || seen.before().filter(this::hasLost).isPresent());
     }
 
     /// Whether the cluster has less than it had at this sighting, under whichever id that was.

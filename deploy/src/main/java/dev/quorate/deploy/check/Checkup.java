@@ -1,5 +1,6 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Url;
@@ -66,7 +67,8 @@ public final class Checkup {
             findings.addAll(PolicyFindings.of(configuration));
             var done = new AtomicInteger();
             BatchRunner.each(connectedClusters, connected -> {
-                        var found = awaited(begin(executor, connected));
+                        var lineage = drills.map(all -> all.lineage(connected.inventory().name())).orElse(Lineage.UNKNOWN);
+var found = awaited(begin(executor, connected, lineage));
                         if (drills.isPresent()) {
                             var name = "drill of " + connected.inventory().name();
                             found.addAll(awaited(
@@ -89,10 +91,10 @@ public final class Checkup {
         }
     }
 
-    private List<Part> begin(ExecutorService executor, ConnectedCluster connected) {
+    private List<Part> begin(ExecutorService executor, ConnectedCluster connected, Lineage lineage) {
         var parts = new ArrayList<Part>();
         parts.add(new Part(
-                "endpoints of " + connected.inventory().name(), executor.submit(() -> endpoints(executor, connected))));
+                "endpoints of " + connected.inventory().name(), executor.submit(() -> endpoints(executor, connected, lineage))));
         connected
                 .inventory()
                 .hosts()
@@ -100,7 +102,7 @@ public final class Checkup {
         return parts;
     }
 
-    private List<Finding> endpoints(ExecutorService executor, ConnectedCluster connected)
+    private List<Finding> endpoints(ExecutorService executor, ConnectedCluster connected, Lineage lineage)
             throws ExecutionException, InterruptedException {
         var looks = new ArrayList<Future<EndpointView>>();
         for (Url endpoint : connected.inventory().endpoints()) {
@@ -111,7 +113,7 @@ public final class Checkup {
             views.add(look.get());
         }
         return new EndpointFindings(
-                        connected.inventory().name(), connected.inventory().id())
+                        connected.inventory().name(), connected.inventory().id(), lineage)
                 .of(views);
     }
 

@@ -53,6 +53,10 @@ public final class Drills {
         }
     }
 
+    Lineage lineage(ClusterName cluster) {
+        return lineages.getOrDefault(cluster, Lineage.UNKNOWN);
+    }
+
     public List<Finding> of(ConnectedCluster connected) throws InterruptedException {
         var cluster = connected.watched(resolver);
         var seen = drill.look(cluster);

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
 /// Evaluates the answers of a cluster's endpoints: each alone, then whether they form one cluster. Pure.
 ///
 /// - `pinned`: the cluster ID from the configuration, if it has one
-record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned) {
+/// - `lineage`: the ids that the record connects with it
+record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage lineage) {
     List<Finding> of(List<EndpointView> views) {
         var findings = new ArrayList<Finding>();
         views.forEach(view -> findings.addAll(alone(view)));
@@ -85,7 +87,7 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned) {
         }
         return switch (byId.size()) {
             case 0 -> List.of();
-            case 1 -> List.of(id(byId.firstKey()));
+            case 1 -> List.of(id(answered.getFirst().status().clusterId()));
             default ->
                 List.of(Finding.fail(
                         "cluster " + cluster + ": its endpoints belong to different clusters: " + byId,
@@ -93,9 +95,13 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned) {
         };
     }
 
-    private Finding id(String seen) {
-        return pinned.map(ClusterId::hex)
-                .filter(id -> !id.equals(seen))
+    private Finding id(ClusterId seen) {
+        var later = lineage.current().filter(id -> lineage.own().contains(seen) && lineage.supersedes(id, seen));
+        if (later.isPresent()) {
+            return Finding.warn("cluster " + cluster + ": it answers as " + seen + ", the id that it had before it was restored as " + later.get(),
+                    "it may have lost its data; ask `health` in a room of " + cluster);
+        }
+        return pinned.filter(id -> !id.equals(seen) && !lineage.own().contains(seen))
                 .map(id -> Finding.fail(
                         "cluster " + cluster + ": it answers as " + seen + ", and the configuration pins " + id,
                         "correct the endpoints, or cluster-id if the cluster was rebuilt"))
