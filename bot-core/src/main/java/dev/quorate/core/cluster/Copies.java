@@ -70,12 +70,20 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     public Standing standing(Address host) {
         var standing = atAnyTime(host);
-        return isUnique(standing) && !isClusterReadAfter(host) ? new Unread() : standing;
+        return isUnique(standing) && hasSameId(host) && !isClusterReadAfter(host) ? new Unread() : standing;
     }
 
     /// Whether some copy is ahead of what the cluster answered, whenever that was. Only a later answer can confirm it.
     public boolean seemsBehind() {
         return seen.hosts().stream().anyMatch(host -> isUnique(atAnyTime(host.address())));
+    }
+
+    /// A cluster never catches up with data under another id, so the order of the readings does not matter there.
+    private boolean hasSameId(Address host) {
+        return seen.host(host)
+                .flatMap(Lineage::logOn)
+                .filter(cluster.id()::equals)
+                .isPresent();
     }
 
     private Standing atAnyTime(Address host) {

@@ -25,7 +25,8 @@ record OtherId(ClusterState seen, ClusterHealth.Clear cluster) {
     /// this host's own static list, and is empty or has lost data.
     private boolean isBootstrappedAgain(HostView host) {
         return Lineage.foundedBy(host).filter(cluster.id()::equals).isPresent()
-                && (cluster.revision() == 1 || seen.before().filter(this::hasLost).isPresent());
+                && (cluster.revision() == 1
+                        || seen.before().filter(this::hasLost).isPresent());
     }
 
     /// Whether the cluster has less than it had at this sighting, under whichever id that was.

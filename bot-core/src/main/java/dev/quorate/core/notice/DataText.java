@@ -55,13 +55,20 @@ final class DataText {
     private static String lost(Copies copies, Sighting then) {
         var kept = Stream.concat(snapshots(copies), new KeptCopies(copies.seen()).setAside().stream())
                 .toList();
+        // What is older than the restore would only distract from the member that has the restored data.
+        var isOnAMember = !then.cluster().equals(copies.cluster().id())
+                && !copies.unique().isEmpty();
         return "revision was " + then.revision() + " at " + copies.time(then.at()) + " and is "
                 + copies.cluster().revision() + " now"
                 + (then.cluster().equals(copies.cluster().id())
                         ? ""
                         : "; it was cluster " + then.cluster() + " then, and is back at the earlier id "
                                 + copies.cluster().id())
-                + (kept.isEmpty() ? "; I know of no snapshot that has more" : "; look at " + String.join(", ", kept));
+                + (isOnAMember
+                        ? ""
+                        : kept.isEmpty()
+                                ? "; I know of no snapshot that has more"
+                                : "; look at " + String.join(", ", kept));
     }
 
     private static Stream<String> snapshots(Copies copies) {

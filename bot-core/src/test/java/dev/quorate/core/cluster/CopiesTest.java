@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CopiesTest {
@@ -116,5 +118,32 @@ class CopiesTest {
         assertThat(copies.standing(DOWN)).isInstanceOf(Copies.Unread.class);
         assertThat(copies.unique()).isEmpty();
         assertThat(copies.seemsBehind()).isTrue();
+    }
+
+    /// The files of a silent member are read after the cluster has answered.
+    @Test
+    void data_under_a_later_id_is_lacking_whenever_it_was_read() {
+        var restored = new ClusterId(0xb);
+        var look = Scene.of(3)
+                .silent(1)
+                .host(1, host -> {
+                    host.wal = Optional.of(new HostView.WalIdentity(Scene.id(1), restored));
+                    host.holds(7, 12, Shared.UNKNOWN);
+                })
+                .state();
+        var host = Scene.address(1);
+        var later = new Evidence(Scene.AT.plusSeconds(2), "ssh", Duration.ZERO);
+        var seen = look.with(new HostView.Reached(host, later, look.facts(host).orElseThrow()));
+        var health = (ClusterHealth.Clear) seen.health();
+        var ids = Set.of(Scene.CLUSTER, restored);
+
+        assertThat(new Copies(seen.with(new Lineage(List.of(Scene.CLUSTER, restored), ids, 0, Set.of())), health)
+                        .unique())
+                .containsExactly(host);
+        assertThat(new Copies(seen.with(new Lineage(List.of(restored, Scene.CLUSTER), ids, 0, Set.of())), health)
+                        .unique())
+                .isEmpty();
+        assertThat(new Copies(seen.with(Lineage.of(Scene.CLUSTER)), health).unique())
+                .isEmpty();
     }
 }

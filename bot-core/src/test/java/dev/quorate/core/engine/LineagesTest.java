@@ -31,7 +31,8 @@ final class LineagesTest {
 
     @Test
     void a_plan_for_an_id_that_came_back_does_not_make_it_the_current_one() {
-        var lineage = of(Optional.empty(), done(Kind.ORDINARY, FIRST), done(Kind.RESTORE, RESTORED), done(Kind.ORDINARY, FIRST));
+        var lineage = of(
+                Optional.empty(), done(Kind.ORDINARY, FIRST), done(Kind.RESTORE, RESTORED), done(Kind.ORDINARY, FIRST));
 
         assertThat(lineage.supersedes(RESTORED, FIRST)).isTrue();
         assertThat(lineage.own()).containsOnly(FIRST, RESTORED);
@@ -39,7 +40,8 @@ final class LineagesTest {
 
     @Test
     void after_a_recovery_under_the_earlier_id_neither_data_counts_as_given_up() {
-        var lineage = of(Optional.empty(), done(Kind.ORDINARY, FIRST), done(Kind.RESTORE, RESTORED), done(Kind.RECOVERY, FIRST));
+        var lineage = of(
+                Optional.empty(), done(Kind.ORDINARY, FIRST), done(Kind.RESTORE, RESTORED), done(Kind.RECOVERY, FIRST));
 
         assertThat(lineage.supersedes(RESTORED, FIRST)).isFalse();
         assertThat(lineage.supersedes(FIRST, RESTORED)).isFalse();
@@ -47,7 +49,8 @@ final class LineagesTest {
 
     @Test
     void a_restore_that_was_cut_off_gives_nothing_up_and_its_revision_and_its_hosts_count() {
-        var cut = new PastRun(Kind.RESTORE, RESTORED, Optional.of(FIRST), RunState.FAILED, true, false, 77, HOSTS, Scene.AT);
+        var cut = new PastRun(
+                Kind.RESTORE, RESTORED, Optional.of(FIRST), RunState.FAILED, true, false, 77, HOSTS, Scene.AT);
 
         var lineage = of(Optional.empty(), cut);
 
@@ -55,13 +58,15 @@ final class LineagesTest {
         assertThat(lineage.accepts(RESTORED)).isTrue();
         assertThat(lineage.reached()).isEqualTo(77);
         assertThat(lineage.heldDown()).containsExactlyElementsOf(HOSTS);
-        assertThat(of(Optional.empty(), cut, done(Kind.RECOVERY, FIRST)).heldDown()).isEmpty();
+        assertThat(of(Optional.empty(), cut, done(Kind.RECOVERY, FIRST)).heldDown())
+                .isEmpty();
     }
 
     @Test
     void a_restore_connects_its_id_with_a_pinned_one_that_no_plan_has() {
         var token = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST)).token("quorate-1");
-        var restore = new PastRun(Kind.RESTORE, RESTORED, Lineage.replacedWith(token), RunState.DONE, true, true, 0, HOSTS, Scene.AT);
+        var restore = new PastRun(
+                Kind.RESTORE, RESTORED, Lineage.replacedWith(token), RunState.DONE, true, true, 0, HOSTS, Scene.AT);
 
         var lineage = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST), restore);
 
@@ -72,9 +77,13 @@ final class LineagesTest {
     @Test
     void the_id_from_before_a_restore_by_hand_is_accepted_only_next_to_a_log_of_the_pinned_one() {
         var lineage = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST));
-        var withLog = Scene.of(3).silent(1).host(1, host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(1), BY_HAND)));
+        var withLog = Scene.of(3)
+                .silent(1)
+                .host(1, host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(1), BY_HAND)));
 
         assertThat(AnotherCluster.refusal(withLog.state().with(lineage))).isEmpty();
-        assertThat(AnotherCluster.refusal(Scene.of(3).state().with(lineage))).map(Refusal::why).contains("Its endpoints answer as cluster " + FIRST + ", and I know it as c.");
+        assertThat(AnotherCluster.refusal(Scene.of(3).state().with(lineage)))
+                .map(Refusal::why)
+                .contains("Its endpoints answer as cluster " + FIRST + ", and I know it as c.");
     }
 }

@@ -1,8 +1,8 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.engine.BatchRunner;
 import dev.quorate.core.port.Clock;
@@ -67,8 +67,10 @@ public final class Checkup {
             findings.addAll(PolicyFindings.of(configuration));
             var done = new AtomicInteger();
             BatchRunner.each(connectedClusters, connected -> {
-                        var lineage = drills.map(all -> all.lineage(connected.inventory().name())).orElse(Lineage.UNKNOWN);
-var found = awaited(begin(executor, connected, lineage));
+                        var lineage = drills.map(
+                                        all -> all.lineage(connected.inventory().name()))
+                                .orElse(Lineage.UNKNOWN);
+                        var found = awaited(begin(executor, connected, lineage));
                         if (drills.isPresent()) {
                             var name = "drill of " + connected.inventory().name();
                             found.addAll(awaited(
@@ -94,7 +96,8 @@ var found = awaited(begin(executor, connected, lineage));
     private List<Part> begin(ExecutorService executor, ConnectedCluster connected, Lineage lineage) {
         var parts = new ArrayList<Part>();
         parts.add(new Part(
-                "endpoints of " + connected.inventory().name(), executor.submit(() -> endpoints(executor, connected, lineage))));
+                "endpoints of " + connected.inventory().name(),
+                executor.submit(() -> endpoints(executor, connected, lineage))));
         connected
                 .inventory()
                 .hosts()

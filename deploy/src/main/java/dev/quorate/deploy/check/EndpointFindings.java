@@ -1,6 +1,5 @@
 package dev.quorate.deploy.check;
 
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.EndpointView;
@@ -9,6 +8,7 @@ import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.EndpointView.NotCurrent;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.EndpointView.Silent;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.VersionEffect;
 import java.util.ArrayList;
@@ -98,7 +98,9 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
     private Finding id(ClusterId seen) {
         var later = lineage.current().filter(id -> lineage.own().contains(seen) && lineage.supersedes(id, seen));
         if (later.isPresent()) {
-            return Finding.warn("cluster " + cluster + ": it answers as " + seen + ", the id that it had before it was restored as " + later.get(),
+            return Finding.warn(
+                    "cluster " + cluster + ": it answers as " + seen + ", the id that it had before it was restored as "
+                            + later.get(),
                     "it may have lost its data; ask `health` in a room of " + cluster);
         }
         return pinned.filter(id -> !id.equals(seen) && !lineage.own().contains(seen))

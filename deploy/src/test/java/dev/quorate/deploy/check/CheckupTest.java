@@ -2,8 +2,6 @@ package dev.quorate.deploy.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
-import dev.quorate.core.cluster.Lineage;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
@@ -14,6 +12,7 @@ import dev.quorate.core.cluster.EndpointView.NotCurrent;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.EndpointView.Silent;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Disk;
@@ -32,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -150,14 +150,17 @@ final class CheckupTest {
     @Test
     void an_id_from_before_a_restore_may_stay_pinned_and_is_a_warning_when_it_answers() {
         var watched = ports.watch();
-        var views = watched.inventory().endpoints().stream().map(url -> watched.etcd().look(url, Duration.ofSeconds(1))).toList();
+        var views = watched.inventory().endpoints().stream()
+                .map(url -> watched.etcd().look(url, Duration.ofSeconds(1)))
+                .toList();
         var answers = new ClusterId(0xcdf8);
         var other = new ClusterId(0xfeed);
         var restored = new Lineage(List.of(other, answers), Set.of(other, answers), 0, Set.of());
         var back = new Lineage(List.of(answers, other), Set.of(other, answers), 0, Set.of());
         var name = watched.inventory().name();
 
-        assertThat(new EndpointFindings(name, Optional.of(other), restored).of(views)).noneMatch(Finding::fails);
+        assertThat(new EndpointFindings(name, Optional.of(other), restored).of(views))
+                .noneMatch(Finding::fails);
         assertThat(new EndpointFindings(name, Optional.of(answers), back).of(views))
                 .anyMatch(one -> one.line().contains("the id that it had before it was restored as feed"));
     }
