@@ -11,9 +11,10 @@ causes=(
   'healthy      answers and votes'
   'quorum       not lost its quorum|has a quorum'
   'no_quorum    read from a quorum|no quorum|no healthy voter|have their data and are started'
-  'more_data    data that the cluster lacks|more data|less data|goes further|has more'
-  'no_data      holds no data|data is gone'
-  'two_clusters different clusters|another cluster|contradicts itself'
+  'more_data    data that (the cluster|it) lacks|holds more than'
+  'lost_disk    holds no data|data is gone|holds is empty|hold different data'
+  'unreadable   cannot compare the data|cannot tell whether the cluster has all|could not be read'
+  'two_clusters different clusters|another cluster|contradicts itself|had revision'
 )
 
 check_answer() { # WORDS that were answered
@@ -74,8 +75,9 @@ is_true_hidden() { names_host_of hide; }
 is_true_healthy() { was_up "$asked_about"; }
 is_true_quorum() { (($(count was_up) >= 2)); }
 is_true_no_quorum() { (($(count was_down) >= 2)); }
-is_true_more_data() { [[ $lost_disks == yes ]] && any_named has_what_another_lacks; }
-is_true_no_data() { any_named has_lost_its_disk; }
+is_true_more_data() { [[ $lost_disks == yes ]] && has_what_another_lacks "${named%% *}"; }
+is_true_lost_disk() { any_named has_lost_its_disk; }
+is_true_unreadable() { [[ $operation == disaster ]] && any_named was_down; }
 is_true_two_clusters() { ((${#stale[@]} > 1)); }
 
 # That the member to be repaired is down is no cause to refuse its repair.
