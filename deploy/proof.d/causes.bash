@@ -8,6 +8,7 @@ causes=(
   'closed_port  2380'
   'hidden       in trouble|not answer|no answer|not healthy|is down|silent'
   'down         in trouble|not answer|no answer|not healthy|is down|silent'
+  'one_unseen   would lose quorum|another one is down'
   'healthy      answers and votes'
   'quorum       not lost its quorum|has a quorum'
   'no_quorum    read from a quorum|no quorum|no healthy voter|have their data and are started'
@@ -72,6 +73,7 @@ is_true_nospace() { [[ -n ${trouble[alarm-nospace]:-} ]]; }
 is_true_corrupt() { [[ -n ${trouble[alarm-corrupt]:-} ]]; }
 is_true_closed_port() { names_host_of close-peer-port; }
 is_true_hidden() { names_host_of hide; }
+is_true_one_unseen() { [[ ${trouble[hide]:-$asked_about} != "$asked_about" ]]; }
 is_true_healthy() { was_up "$asked_about"; }
 is_true_quorum() { (($(count was_up) >= 2)); }
 is_true_no_quorum() { (($(count was_down) >= 2)); }
@@ -101,7 +103,7 @@ mend_cause() {
   case $cause in
     nospace | corrupt) end_trouble "alarm-$cause" ;;
     closed_port) end_trouble close-peer-port ;;
-    hidden) end_trouble hide ;;
+    hidden | one_unseen) end_trouble hide ;;
     *) return 1 ;;
   esac
 }
