@@ -75,7 +75,7 @@ record PastRun(
         if (plan.makesItAnew()) {
             return Kind.RESTORE;
         }
-        return plan.ask().runbook().startsWith("recover-") ? Kind.RECOVERY : Kind.ORDINARY;
+        return (plan.ask().runbook().startsWith("recover-") && !plan.onlyClears()) ? Kind.RECOVERY : Kind.ORDINARY;
     }
 
     private static Optional<ClusterId> replaced(Plan plan) {

@@ -28,6 +28,12 @@ public final class SetAsideText {
                 .map(extent -> EXTENT + extent.words());
     }
 
+    private static boolean putsBack(Undo undo) {
+        return undo instanceof Undo.By by
+                && by.actions().stream()
+                        .anyMatch(action -> action.as(Action.PutBack.class).isPresent());
+    }
+
     /// Returns sentences for the final message, each with a leading space. Leaves out hosts that had no log, and data
     /// that was put back.
     public static String of(Plan plan, List<Entry> entries) {
@@ -40,7 +46,8 @@ public final class SetAsideText {
                 var number = verified.mark().step();
                 if (!verified.mark().isBack() && !verified.already()) {
                     proven.add(number);
-                } else if (verified.mark().isBack() && plan.step(number).undo() instanceof Undo.By) {
+                } else if (verified.mark().isBack()
+                        && putsBack(plan.step(number).undo())) {
                     proven.remove(number);
                 }
             }

@@ -50,7 +50,7 @@ final class StoppedHostsText {
         var now = new StoppedHostsText(progress);
         now.replay();
         return now.plan.focus().stream()
-                .filter(host -> now.isDown(host.address()) && !end.isDown(host.address()))
+                .filter(host -> now.isDown(host.address()) && end.started.contains(host.address()))
                 .map(now::words)
                 .collect(Collectors.joining());
     }
@@ -109,13 +109,25 @@ final class StoppedHostsText {
         holding.add(host);
     }
 
+    /// Whether the run has removed the host's member, and has not brought a new one.
+    private boolean isLeftOut(Address host) {
+        return progress.mark().isBack()
+                && !isMember(host)
+                && plan.start().seats().stream().anyMatch(seat -> isAt(seat, host))
+                && name(host).isPresent();
+    }
+
     private boolean isDown(Address host) {
-        return masked.contains(host) || (restored.contains(host) && !started.contains(host));
+        return masked.contains(host) || isLeftOut(host) || (restored.contains(host) && !started.contains(host));
     }
 
     private String words(HostFocus host) {
         var at = host.address();
         var unit = host.unit();
+        if (!masked.contains(at) && isLeftOut(at)) {
+            return " " + at + " is no member now, and etcd is stopped there. To bring it back, ask `add member "
+                    + name(at).orElseThrow() + " at " + at + "`.";
+        }
         if (!masked.contains(at)) {
             return " " + at + " has the restored data, and etcd is stopped there: `systemctl start " + unit
                     + "` on it brings it in.";

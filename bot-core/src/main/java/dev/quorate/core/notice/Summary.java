@@ -36,7 +36,11 @@ public final class Summary {
                 + seconds(Duration.between(progress.permitted(), now)) + " (" + String.join(", ", steps(entries))
                 + ")." + SetAsideText.of(progress.request().plan(), entries)
                 + endpoints(progress.request().plan())
-                + upgrade(progress.request().plan());
+                + upgrade(progress.request().plan())
+                + (progress.request().plan().onlyClears()
+                        ? " For the plan that was asked for, say `ask again "
+                                + progress.digest().brief() + "`."
+                        : "");
     }
 
     private static String members(Progress progress) {

@@ -77,6 +77,7 @@ final class Canonical {
                     ClusterCheck.Leads _,
                     HostCheck.Fenced _,
                     HostCheck.Unmasked _,
+                    HostCheck.Cleared _,
                     ClusterCheck.Absent _,
                     HostCheck.Enabled _,
                     HostCheck.DataEntry _,

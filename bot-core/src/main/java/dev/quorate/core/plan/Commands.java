@@ -64,6 +64,7 @@ public final class Commands {
             case DataCheck.NotCorrupt _ -> List.of(etcdctl.says("alarm list"));
             case HostCheck.Fenced(var host, var unit) -> List.of(show(host, unit, "LoadState,ActiveState,MainPID"));
             case HostCheck.Unmasked(var host, var unit) -> List.of(show(host, unit, "LoadState"));
+            case HostCheck.Cleared(var host, var unit) -> List.of(show(host, unit, "LoadState,DropInPaths"));
             case HostCheck.NoData(var host, var directory) -> List.of(sudo(host, "ls -A " + directory));
             case HostCheck.NothingAside(var host, var directory, _) -> List.of(sudo(host, "ls -A " + directory));
             case HostCheck.DropInOnDisk(var host, var path, _) -> List.of("ssh " + host + " sha256sum " + path);

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.cluster.Url;
 import java.util.List;
 import java.util.Objects;
@@ -52,6 +53,27 @@ public sealed interface HostCheck extends Check {
                     found -> found.masked()
                             ? Verdict.not(unit + " is masked")
                             : Verdict.holds(unit + " is " + found.loadState() + " and " + found.activeState()));
+        }
+    }
+
+    /// No mask and no drop-in of ours is left, and systemd knows that.
+    record Cleared(Address host, String unit) implements HostCheck {
+        @Override
+        public String words() {
+            return unit + " on " + host + " is not masked and has no drop-in of ours";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.atUnit(seen, host, found -> {
+                if (found.masked()) {
+                    return Verdict.not(unit + " is masked");
+                }
+                return (found.needsReload()
+                                || found.loadedDropIns().stream().anyMatch(path -> path.contains("/" + Repairs.PREFIX)))
+                        ? Verdict.not(unit + " needs a daemon-reload")
+                        : Verdict.holds(unit + " has its own settings and is " + found.activeState());
+            });
         }
     }
 

@@ -19,6 +19,11 @@ public final class Mask {
         return "rm -f " + PLACE + unit;
     }
 
+    /// Whether the unit is masked as a plan does it. `systemctl mask` never writes to that place.
+    public static boolean isOurs(UnitFacts unit) {
+        return unit.masked() && unit.fragmentPath().startsWith(PLACE);
+    }
+
     /// Lifts a mask of ours. Starts nothing.
     public static String lift(String unit) {
         return remove(unit) + "; systemctl daemon-reload";

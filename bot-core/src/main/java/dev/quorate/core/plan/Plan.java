@@ -65,6 +65,11 @@ public record Plan(
         return steps.stream().flatMap(step -> step.action().as(kind).stream());
     }
 
+    /// Whether the plan only removes what an earlier one left, so that its ask can be planned afterwards.
+    public boolean onlyClears() {
+        return steps.getLast().after() instanceof HostCheck.Cleared;
+    }
+
     public Risk risk() {
         return steps.stream().map(Step::risk).max(Risk::compareTo).orElse(Risk.READ_ONLY);
     }

@@ -250,7 +250,7 @@ final class SimulatedHost {
     private HostView.UnitFacts unit() {
         return new HostView.UnitFacts(
                 UNIT,
-                masked ? "/run/systemd/system/" + UNIT : "/usr/lib/systemd/system/" + UNIT,
+                masked ? "/run/systemd/system.control/" + UNIT : "/usr/lib/systemd/system/" + UNIT,
                 masked ? "" : "etcd",
                 masked ? "masked" : "loaded",
                 running ? "active" : wanted && !masked ? "activating" : "inactive",

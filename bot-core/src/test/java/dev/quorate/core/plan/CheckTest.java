@@ -377,6 +377,8 @@ class CheckTest {
         var onDisk = new HostCheck.DropInOnDisk(HOST, FILE, "ab".repeat(32));
         var dropInGone = new HostCheck.DropInGone(HOST, FILE);
         return Stream.of(
+                row("cleared", new HostCheck.Cleared(HOST, UNIT), host(host -> {}), "holds", "its own settings"),
+                row("not cleared", new HostCheck.Cleared(HOST, UNIT), host(SceneHost::fenced), "not", "is masked"),
                 row("fenced", fenced, host(SceneHost::fenced), "holds", "masked and inactive"),
                 row("running", fenced, host(host -> {}), "not", "loaded and active (running)"),
                 row(

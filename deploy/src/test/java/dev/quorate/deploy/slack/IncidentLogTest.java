@@ -59,10 +59,11 @@ final class IncidentLogTest {
         stage.presses(SlackPeople.BOB, plan, Verb.ABORT);
 
         assertThat(card(plan, "given up"))
-                .contains("4. [done] Set the data", "10. [not run] Promote the learner on 10.0.1.2 to voter (changing)")
+                .contains(
+                        "3. [done] Remove member", "10. [not run] Promote the learner on 10.0.1.2 to voter (changing)")
                 .doesNotContain("1 may fail", "undo:");
         assertThat(message("Left to do").lines().findFirst().orElseThrow())
-                .contains("Failed: ", "Left to do: etcd2.service on 10.0.1.2 is held down", "add member");
+                .contains("Failed: ", "Left to do: 10.0.1.2 is no member now", "add member");
 
         bob.forges(ROOM, plan.card(), "stop", plan.digest());
 

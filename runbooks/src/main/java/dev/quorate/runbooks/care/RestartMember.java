@@ -25,6 +25,7 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
@@ -68,7 +69,10 @@ public final class RestartMember implements Runbook {
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(member)))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(
-                        url.address(), now.seen(), refusals, place -> planOn(now, member, place, refusals)));
+                        url.address(),
+                        now.seen(),
+                        refusals,
+                        place -> Leftovers.orElse(now, place.address(), () -> planOn(now, member, place, refusals))));
     }
 
     private static Planned planOn(PlanContext now, Member member, EtcdHost place, Refusals refusals) {

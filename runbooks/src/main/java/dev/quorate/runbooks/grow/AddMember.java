@@ -8,6 +8,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.steps.JoiningHost;
+import dev.quorate.runbooks.steps.Learners;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
@@ -34,7 +35,11 @@ public final class AddMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> planFor(now, ask.word("NAME"), ask.address("ADDRESS")));
+        return Plans.withQuorum(
+                ask,
+                seen,
+                now -> Learners.promotionAt(now, ask.address("ADDRESS"))
+                        .orElseGet(() -> planFor(now, ask.word("NAME"), ask.address("ADDRESS"))));
     }
 
     private static Planned planFor(PlanContext now, String name, Address address) {

@@ -5,25 +5,16 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
-import dev.quorate.core.plan.Undo;
-import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Learners;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
-import dev.quorate.runbooks.steps.VerifySteps;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// Promotes a learner that somebody added and never promoted. Nothing on its host is touched. When a voter is dead,
@@ -58,7 +49,7 @@ public final class PromoteMember implements Runbook {
                 .or(() -> new Learners(now, refusals).notReady(learner))
                 .or(() -> guarded(now, refusals, learner.peerUrls().getFirst()))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> plan(now, learner));
+                .orElseGet(() -> Learners.promotion(now, learner));
     }
 
     private static Optional<Refusal> voter(Refusals refusals, Member member) {
@@ -70,38 +61,5 @@ public final class PromoteMember implements Runbook {
     private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, Url url) {
         return Guard.objection(new Change.Promote(url), now.health(), url)
                 .map(objection -> refusals.no(objection.why(), objection.instead()));
-    }
-
-    private static Planned plan(PlanContext now, Member learner) {
-        var healthy = now.health().healthyVoters().size() + 1;
-        var steps = List.of(
-                now.backup(),
-                promote(learner),
-                VerifySteps.that(
-                        now.ask(),
-                        "Verify that " + healthy + " voters are healthy",
-                        new ClusterCheck.HealthyVoters(healthy),
-                        60));
-        var remarks = new ArrayList<String>();
-        now.health().voters().stream()
-                .filter(member -> !now.health().healthy(member))
-                .forEach(member -> remarks.add(member.where() + " stays down and counts: ask `replace member "
-                        + member.where() + "` next, or `remove member " + member.where() + "`"));
-        now.forecast(steps).warning().ifPresent(remarks::add);
-        remarks.addAll(HostWarnings.of(now.seen()));
-        return now.plan("promote member " + learner.where() + " in " + now.ask().cluster(), List.of(), remarks, steps);
-    }
-
-    private static Step promote(Member learner) {
-        var url = learner.peerUrls().getFirst();
-        return new Step(
-                "Promote the learner at " + learner.where() + " to voter",
-                Risk.CHANGING,
-                url.toString(),
-                Learners.inSync(learner),
-                new Action.Promote(url),
-                new ClusterCheck.Joined(url, false),
-                new Undo.Impossible("a voter is not made a learner again; it can be removed"),
-                60);
     }
 }

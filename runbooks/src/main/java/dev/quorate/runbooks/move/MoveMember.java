@@ -21,6 +21,7 @@ import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Joining;
 import dev.quorate.runbooks.steps.JoiningHost;
+import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.MemberRemoval;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
@@ -91,14 +92,17 @@ public final class MoveMember implements Runbook {
         }
         return EtcdHost.at(old.peerUrls().getFirst().address(), now.seen(), refusals, place -> {
             var guards = new HostGuards(refusals, now.seen(), place);
-            return new DataGuards(refusals, now)
-                    .unlike(old)
-                    .or(guards::unit)
-                    .or(guards::directory)
-                    .or(() -> guards.logOf(old.id(), now.health().id()))
-                    .<Planned>map(refusal -> refusal)
-                    .orElseGet(() -> new JoiningHost(now, refusals, address)
-                            .joining(Optional.empty(), joining -> plan(now, old, place, joining)));
+            return Leftovers.orElse(
+                    now,
+                    place.address(),
+                    () -> new DataGuards(refusals, now)
+                            .unlike(old)
+                            .or(guards::unit)
+                            .or(guards::directory)
+                            .or(() -> guards.logOf(old.id(), now.health().id()))
+                            .<Planned>map(refusal -> refusal)
+                            .orElseGet(() -> new JoiningHost(now, refusals, address)
+                                    .joining(Optional.empty(), joining -> plan(now, old, place, joining))));
         });
     }
 

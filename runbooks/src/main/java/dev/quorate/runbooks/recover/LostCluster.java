@@ -14,12 +14,16 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.SeenVersions;
 import dev.quorate.runbooks.steps.Stamp;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,6 +48,11 @@ record LostCluster(ClusterState seen) {
                 .forEach(hosts::add);
         holders().forEach(survivor -> hosts.add(survivor.place().address()));
         return List.copyOf(hosts);
+    }
+
+    /// Returns the plan that clears what an earlier one left on these hosts, if there is anything.
+    Optional<Planned> leftovers(Ask ask) {
+        return new Leftovers(ask, seen).plan(memberHosts(), arithmetic());
     }
 
     String hostList() {

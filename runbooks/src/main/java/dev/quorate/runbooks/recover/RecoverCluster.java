@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
@@ -11,6 +12,7 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.steps.ByHand;
+import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Set;
@@ -43,10 +45,13 @@ public final class RecoverCluster implements Runbook {
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
             case ClusterHealth.Clear health ->
-                StaleMajority.by(ask, new LostCluster(seen))
-                        .map(_ -> planFor(ask, new LostCluster(seen), refusals))
+                new Leftovers(ask, seen)
+                        .plan(new LostCluster(seen).named(ask.target("X")), Arithmetic.of(health))
+                        .or(() -> StaleMajority.by(ask, new LostCluster(seen))
+                                .map(_ -> planFor(ask, new LostCluster(seen), refusals)))
                         .orElseGet(() -> healthy(ask, new LostCluster(seen), health, refusals));
-            case ClusterHealth.NoQuorum _ -> planFor(ask, new LostCluster(seen), refusals);
+            case ClusterHealth.NoQuorum _ ->
+                new LostCluster(seen).leftovers(ask).orElseGet(() -> planFor(ask, new LostCluster(seen), refusals));
         };
     }
 

@@ -112,11 +112,12 @@ public final class RestoreCluster implements Runbook {
         if (snapshot.isEmpty()) {
             return unknown(cluster.seen(), ask.word("SNAPSHOT"), refusals);
         }
-        return ByHand.of(cluster.seen(), refusals)
-                .map(hands -> hands.restore(snapshot.get(), cluster.voters()))
-                .or(() -> new RecoveryGuards(refusals, cluster).refusal(unreached(cluster)))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> new Restoration(ask, cluster, refusals, snapshot.get()).plan());
+        return cluster.leftovers(ask)
+                .orElseGet(() -> ByHand.of(cluster.seen(), refusals)
+                        .map(hands -> hands.restore(snapshot.get(), cluster.voters()))
+                        .or(() -> new RecoveryGuards(refusals, cluster).refusal(unreached(cluster)))
+                        .<Planned>map(refusal -> refusal)
+                        .orElseGet(() -> new Restoration(ask, cluster, refusals, snapshot.get()).plan()));
     }
 
     /// Unreachable hosts take no part in the restore, and the plan itself warns about them.

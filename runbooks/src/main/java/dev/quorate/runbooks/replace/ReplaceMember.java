@@ -21,6 +21,8 @@ import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.Learners;
+import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
@@ -81,6 +83,11 @@ public final class ReplaceMember implements Runbook {
     }
 
     private static Planned planFor(PlanContext now, Member failed) {
+        return Learners.promotionAt(now, failed.peerUrls().getFirst().address())
+                .orElseGet(() -> replacement(now, failed));
+    }
+
+    private static Planned replacement(PlanContext now, Member failed) {
         var refusals = MemberGuards.refusals(failed);
         return new DataGuards(refusals, now)
                 .keeps(failed.peerUrls().getFirst().address())
@@ -91,7 +98,7 @@ public final class ReplaceMember implements Runbook {
                         failed.peerUrls().getFirst().address(),
                         now.seen(),
                         refusals,
-                        place -> planOn(now, failed, place, refusals)));
+                        place -> Leftovers.orElse(now, place.address(), () -> planOn(now, failed, place, refusals))));
     }
 
     private static Planned planOn(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
@@ -124,7 +131,7 @@ public final class ReplaceMember implements Runbook {
         var steps = MemberGuards.hasOtherData(now, failed)
                 ? leavingFirst(now, failed, joining)
                 : leaving(now, failed, joining);
-        steps.addAll(joining.toVoterAgain());
+        steps.addAll(joining.toVoterInItsPlace());
         steps.add(now.verifyHealth(now.health().voters().size()));
         steps.addAll(joining.tidy());
         return now.plan(

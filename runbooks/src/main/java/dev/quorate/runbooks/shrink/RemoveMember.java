@@ -25,6 +25,7 @@ import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.MemberRemoval;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Plans;
@@ -132,13 +133,16 @@ public final class RemoveMember implements Runbook {
 
     private static Planned onHost(PlanContext now, Refusals refusals, Member member, EtcdHost place) {
         var guards = new HostGuards(refusals, now.seen(), place);
-        return guards.unit()
-                .or(guards::directory)
-                .or(() -> guards.logOf(member.id(), now.health().id()))
-                .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> isElsewhere(guards, member)
-                        ? withoutHost(now, refusals, member)
-                        : plan(now, member, Optional.of(place)));
+        return Leftovers.orElse(
+                now,
+                place.address(),
+                () -> guards.unit()
+                        .or(guards::directory)
+                        .or(() -> guards.logOf(member.id(), now.health().id()))
+                        .<Planned>map(refusal -> refusal)
+                        .orElseGet(() -> isElsewhere(guards, member)
+                                ? withoutHost(now, refusals, member)
+                                : plan(now, member, Optional.of(place))));
     }
 
     /// Whether a unit other than the one found runs the member. One that never started may just have wrong settings.

@@ -44,6 +44,32 @@ public record Joining(
         return toVoter(HostSteps.setAside(place, suffix, Risk.CHANGING).forGood());
     }
 
+    /// Like `toVoterAgain`, for a plan whose way back ends at the removal. The step after it lifts the mask on that
+    /// way,
+    /// so that `add member` finds the host ready. A node gets its kubelet back, without etcd.
+    public List<Step> toVoterInItsPlace() {
+        var release = new Undo.By(
+                isPod() ? "start kubelet without etcd; the data stays aside" : "unmask; the data stays aside",
+                isPod()
+                        ? List.of(new Action.Disable(at(), unit()), new Action.UnmaskAndStart(at(), unit()))
+                        : List.of(new Action.UnmaskAndReload(at(), unit())),
+                new HostCheck.Unmasked(at(), unit()));
+        var steps = new ArrayList<>(toVoter());
+        var aside = steps.getFirst();
+        steps.set(
+                0,
+                new Step(
+                        aside.title(),
+                        aside.risk(),
+                        aside.target(),
+                        aside.before(),
+                        aside.action(),
+                        aside.after(),
+                        release,
+                        aside.waitSeconds()));
+        return steps;
+    }
+
     private boolean learner() {
         return version.hasLearners();
     }

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -21,7 +22,11 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .or(() -> ByHand.of(now.seen(), refusals)
                         .map(hands -> hands.add(now, address, name.orElse(address.value()))))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> EtcdHost.at(address, now.seen(), refusals, place -> on(place, name, plan)));
+                .orElseGet(() -> EtcdHost.at(
+                        address,
+                        now.seen(),
+                        refusals,
+                        place -> Leftovers.orElse(now, address, () -> on(place, name, plan))));
     }
 
     private Optional<Refusal> nobodyThere() {
@@ -73,10 +78,12 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
                 .or(() -> new DataGuards(refusals, now).keeps(address))
-                .or(() -> new SimplerRemedies(refusals, now.seen()).removed(now, place.host()))
+                .or(() -> isSpent(place)
+                        ? Optional.empty()
+                        : new SimplerRemedies(refusals, now.seen()).removed(now, place.host()))
                 .or(guards::unit)
                 .or(guards::directory)
-                .or(guards::noLog)
+                .or(() -> isSpent(place) ? Optional.empty() : guards.noLog())
                 .or(() -> guards.spaceFor(now.version()))
                 .or(() -> listens(place))
                 .or(() -> staysProxy(place))
@@ -89,6 +96,21 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                         now.peerUrlAt(address),
                         name.orElseGet(() -> place.unit().memberName()),
                         plan));
+    }
+
+    /// Whether the host has the log of a member that was removed, and nothing that the cluster lacks. The plan sets it
+    /// aside.
+    private boolean isSpent(EtcdHost place) {
+        return place.unit().stopped()
+                && new Copies(now.seen(), now.health()).standing(address) instanceof Copies.Covered
+                && place.host()
+                        .facts()
+                        .data()
+                        .filter(data -> data.end().isPresent())
+                        .flatMap(HostView.DataDirectory::wal)
+                        .filter(log -> log.cluster().equals(now.health().id())
+                                && now.health().member(log.member()).isEmpty())
+                        .isPresent();
     }
 
     /// Checks that the permanent settings suit a member: the URLs it listens on and those it advertises.

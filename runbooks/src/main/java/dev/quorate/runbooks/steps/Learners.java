@@ -1,11 +1,22 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -32,6 +43,56 @@ public record Learners(PlanContext now, Refusals refusals) {
 
     public static Check inSync(Member learner) {
         return new ClusterCheck.CaughtUp(learner.peerUrls().getFirst(), ENTRIES_BEHIND);
+    }
+
+    /// Whoever asks to add or to replace the member on this host wants a voter there. If a learner there has all data,
+    /// only its promotion is missing.
+    public static Optional<Planned> promotionAt(PlanContext now, Address host) {
+        var learners = new Learners(now, Refusals.nothingFor(now.ask()));
+        return now.health().learners().stream()
+                .filter(learner -> learner.isAt(host) && learners.isInSync(learner))
+                .filter(learner -> {
+                    var url = learner.peerUrls().getFirst();
+                    return Guard.objection(new Change.Promote(url), now.health(), url)
+                            .isEmpty();
+                })
+                .findFirst()
+                .map(learner -> promotion(now, learner)
+                        .remarking(
+                                List.of(host + " is a learner already and has all data, so it only needs its vote")));
+    }
+
+    public static Plan promotion(PlanContext now, Member learner) {
+        var healthy = now.health().healthyVoters().size() + 1;
+        var steps = List.of(
+                now.backup(),
+                promote(learner),
+                VerifySteps.that(
+                        now.ask(),
+                        "Verify that " + healthy + " voters are healthy",
+                        new ClusterCheck.HealthyVoters(healthy),
+                        60));
+        var remarks = new ArrayList<String>();
+        now.health().voters().stream()
+                .filter(member -> !now.health().healthy(member))
+                .forEach(member -> remarks.add(member.where() + " stays down and counts: ask `replace member "
+                        + member.where() + "` next, or `remove member " + member.where() + "`"));
+        now.forecast(steps).warning().ifPresent(remarks::add);
+        remarks.addAll(HostWarnings.of(now.seen()));
+        return now.plan("promote member " + learner.where() + " in " + now.ask().cluster(), List.of(), remarks, steps);
+    }
+
+    private static Step promote(Member learner) {
+        var url = learner.peerUrls().getFirst();
+        return new Step(
+                "Promote the learner at " + learner.where() + " to voter",
+                Risk.CHANGING,
+                url.toString(),
+                inSync(learner),
+                new Action.Promote(url),
+                new ClusterCheck.Joined(url, false),
+                new Undo.Impossible("a voter is not made a learner again; it can be removed"),
+                60);
     }
 
     private boolean isInSync(Member learner) {

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import java.util.ArrayList;
@@ -24,9 +25,7 @@ public record MemberRemoval(PlanContext now, Member member, Optional<EtcdHost> p
             steps.add(HostSteps.fence(host, Risk.CHANGING, new ClusterCheck.Absent(member.id()))
                     .forGood());
             steps.add(setAside(host));
-            if (host.unit().isPod()) {
-                steps.add(PodSteps.startKubeletAlone(host));
-            }
+            release(host).ifPresent(steps::add);
         });
         return steps;
     }
@@ -53,7 +52,21 @@ public record MemberRemoval(PlanContext now, Member member, Optional<EtcdHost> p
         steps.add(now.waitUntilAnotherLeads(member));
         steps.add(now.remove(member, new ClusterCheck.StillDown(member.id())));
         place.ifPresent(host -> steps.add(setAside(host)));
+        place.flatMap(MemberRemoval::release).ifPresent(steps::add);
         return steps;
+    }
+
+    /// A mask that stayed would be in the way of a later `add member`. It stays only on a unit that cannot be
+    /// disabled, because another unit may pull that in.
+    private static Optional<Step> release(EtcdHost host) {
+        if (host.unit().isPod()) {
+            return Optional.of(PodSteps.startKubeletAlone(host));
+        }
+        var empty = new HostCheck.NoData(host.address(), host.data());
+        return (host.unit().startsAtBoot() || host.unit().enablement().equals("disabled"))
+                ? Optional.of(
+                        HostSteps.unmaskUnchanged(host, empty, Risk.CHANGING).forGood())
+                : Optional.empty();
     }
 
     private static Optional<Step> disable(EtcdHost host) {

@@ -182,9 +182,9 @@ class ReplaceRefusalsTest {
                         host -> host.addDropIn("/run/systemd/system/etcd2.service.d/99-restore.conf", "00"),
                         "99-restore.conf"),
                 onHost(
-                        "a drop-in left by us",
+                        "a drop-in of ours that somebody has copied to /etc",
                         host -> host.addDropIn(
-                                "/run/systemd/system/etcd2.service.d/zz-quorate-20261101T000000Z.conf", "00"),
+                                "/etc/systemd/system/etcd2.service.d/zz-quorate-20261101T000000Z.conf", "00"),
                         "zz-quorate-"),
                 onHost(
                         "a separate WAL directory",

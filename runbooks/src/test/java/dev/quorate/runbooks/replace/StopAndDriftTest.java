@@ -122,7 +122,7 @@ class StopAndDriftTest {
                     .contains(
                             "Taken back after step 3: all that could be.",
                             "3 (Remove member " + old + " at 10.0.1.2). Step 3 has no way back");
-            assertThat(acts(bot)).isEqualTo("Fence RemoveMember SetAside");
+            assertThat(acts(bot)).isEqualTo("Fence RemoveMember SetAside UnmaskAndReload");
         }
     }
 

@@ -35,14 +35,21 @@ public enum Story {
             0,
             "2 voters, 2 healthy"),
     REMOVE_FOLLOWER(
-            4, 0, 0, "", "remove member 10.0.1.2", "RemoveMember Disable Fence SetAside", 1, "3 voters, 3 healthy"),
+            4,
+            0,
+            0,
+            "",
+            "remove member 10.0.1.2",
+            "RemoveMember Disable Fence SetAside UnmaskAndReload",
+            1,
+            "3 voters, 3 healthy"),
     REMOVE_DEAD(
             5,
             0,
             0,
             "kill 2",
             "remove member 10.0.1.2",
-            "RemoveMember Disable Fence SetAside",
+            "RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
             "4 voters, 4 healthy"),
     REMOVE_LOST_HOST(5, 0, 0, "lose 2", "remove member 10.0.1.2", "RemoveMember", 1, "4 voters, 4 healthy"),
@@ -52,7 +59,7 @@ public enum Story {
             0,
             "",
             "remove member LEADER",
-            "MoveLeader RemoveMember Disable Fence SetAside",
+            "MoveLeader RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
             "4 voters, 4 healthy"),
     MOVE_FOLLOWER(
@@ -62,7 +69,7 @@ public enum Story {
             "",
             "move member FOLLOWER to 10.0.1.4",
             "Fence AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload Enable"
-                    + " RemoveMember Disable Fence SetAside",
+                    + " RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
             "3 voters, 3 healthy"),
     MOVE_LEADER(
@@ -72,7 +79,7 @@ public enum Story {
             "",
             "move member LEADER to 10.0.1.4",
             "Fence AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload Enable"
-                    + " MoveLeader RemoveMember Disable Fence SetAside",
+                    + " MoveLeader RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
             "3 voters, 3 healthy"),
     RECOVER_LONE_SURVIVOR(
@@ -155,7 +162,7 @@ public enum Story {
             0,
             "",
             "remove member FOLLOWER",
-            "BackUpData RemoveMember Disable Fence SetAside",
+            "BackUpData RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
             "3 voters, 3 healthy"),
     V2_REMOVE_DEAD(
@@ -165,7 +172,7 @@ public enum Story {
             0,
             "kill 2",
             "remove member 10.0.1.2",
-            "BackUpData RemoveMember Disable Fence SetAside",
+            "BackUpData RemoveMember Disable Fence SetAside UnmaskAndReload",
             1,
             "4 voters, 4 healthy"),
     V2_REMOVE_LEADER(
@@ -175,7 +182,7 @@ public enum Story {
             0,
             "",
             "remove member LEADER",
-            "BackUpData Disable StopMember RemoveMember SetAside",
+            "BackUpData Disable StopMember RemoveMember SetAside UnmaskAndReload",
             1,
             "4 voters, 4 healthy"),
     V2_MOVE_LEADER(
@@ -186,7 +193,7 @@ public enum Story {
             "",
             "move member LEADER to 10.0.1.4",
             "BackUpData Fence WriteDropIn UnmaskAndReload AddVoter Start RemoveDropIn Reload Enable"
-                    + " Disable StopMember RemoveMember SetAside",
+                    + " Disable StopMember RemoveMember SetAside UnmaskAndReload",
             0,
             "3 voters, 3 healthy"),
     V2_RECOVER_LONE_SURVIVOR(

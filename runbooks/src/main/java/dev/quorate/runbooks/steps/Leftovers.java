@@ -1,0 +1,127 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.Repairs;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Mask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Removes the masks and drop-ins of an earlier plan that did not finish. That takes a plan of its own: while they are
+/// there, systemd does not tell a unit's real settings, so nobody could approve the steps that are made from those.
+///
+/// A mask or a file that a person has put there is left to `HostGuards`, which refuses.
+public record Leftovers(Ask ask, ClusterState seen) {
+    private record Left(Address host, HostView.UnitFacts unit, List<String> dropIns, boolean mask) {}
+
+    /// Returns the plan that clears the way for work on this host, or `otherwise` if nothing of ours is in the way.
+    public static Planned orElse(PlanContext now, Address host, Supplier<Planned> otherwise) {
+        return new Leftovers(now.ask(), now.seen())
+                .plan(List.of(host), Arithmetic.of(now.health()))
+                .orElseGet(otherwise);
+    }
+
+    /// Lifts our masks on the hosts that the ask `needs`, and removes our drop-ins on all.
+    public Optional<Planned> plan(List<Address> needs, Arithmetic members) {
+        var left = seen.hosts().stream()
+                .flatMap(host -> host.unit().flatMap(unit -> left(host.address(), unit, needs)).stream())
+                .toList();
+        return left.isEmpty() ? Optional.empty() : clusterId().map(id -> plan(left, id, members));
+    }
+
+    /// A kubelet that runs keeps our copy of the manifest, whatever happens to the files.
+    private static Optional<Left> left(Address host, HostView.UnitFacts unit, List<Address> needs) {
+        var dropIns = unit.dropIns().stream()
+                .filter(file ->
+                        file.path().startsWith("/run/") && file.fileName().startsWith(Repairs.PREFIX))
+                .map(HostView.DropIn::path)
+                .toList();
+        var isInTheWay = !dropIns.isEmpty() || (unit.masked() && needs.contains(host));
+        var isOurs = unit.masked() ? Mask.isOurs(unit) : !unit.isPod() || unit.stopped();
+        return Optional.of(new Left(host, unit, dropIns, unit.masked())).filter(_ -> isInTheWay && isOurs);
+    }
+
+    private Optional<ClusterId> clusterId() {
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? Optional.of(health.id())
+                : seen.lineage()
+                        .current()
+                        .or(() -> seen.hosts().stream()
+                                .flatMap(host -> Lineage.logOn(host).stream())
+                                .findFirst());
+    }
+
+    private Plan plan(List<Left> left, ClusterId id, Arithmetic members) {
+        return new Plan(
+                "clear what an earlier plan left on "
+                        + left.stream().map(one -> one.host().value()).collect(Collectors.joining(", ")) + " in "
+                        + ask.cluster(),
+                ask,
+                id,
+                seen.hosts().stream()
+                        .flatMap(host -> host.seen().flatMap(HostView.Facts::etcdVersion).stream())
+                        .min(Version::compareTo)
+                        .map(Version::toString)
+                        .orElse("unknown"),
+                seen.at(),
+                seen.fingerprint(),
+                members,
+                List.of(),
+                List.of(
+                        "this is not yet what was asked for: I can plan that only when these leftovers are gone",
+                        "it starts nothing, stops nothing and touches no data"),
+                left.stream().flatMap(one -> steps(one).stream()).toList());
+    }
+
+    private List<Step> steps(Left left) {
+        var at = left.host();
+        var unit = left.unit().name();
+        var steps = new ArrayList<Step>();
+        left.dropIns()
+                .forEach(path -> steps.add(step(
+                        "Remove " + path,
+                        new Action.RemoveDropIn(at, unit, path),
+                        new HostCheck.DropInGone(at, path))));
+        left.unit().settingsFiles().stream()
+                .map(HostView.DropIn::path)
+                .forEach(path -> steps.add(step(
+                        "Remove " + path, new Action.RemoveSettings(at, path), new HostCheck.DropInGone(at, path))));
+        var cleared = new HostCheck.Cleared(at, unit);
+        steps.add(
+                left.mask()
+                        ? step("Unmask " + unit, new Action.UnmaskAndReload(at, unit), cleared)
+                        : step("Reload systemd", new Action.Reload(at, unit), cleared));
+        return steps;
+    }
+
+    /// The guards allow work on a cluster without quorum only under the risk DISASTER.
+    private Step step(String title, Action.OnHost action, Check after) {
+        return new Step(
+                title + " on " + action.host(),
+                seen.health() instanceof ClusterHealth.Clear ? Risk.CHANGING : Risk.DISASTER,
+                action.host().value(),
+                new Check.Anything(),
+                action,
+                after,
+                new Undo.NotNeeded(),
+                30);
+    }
+}
