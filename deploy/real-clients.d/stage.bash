@@ -22,7 +22,9 @@ set_stage() { # CHOICE...
   deploy_lab up 3 --flavor kubespray --suite trixie "$@" >"$work/lab.log" 2>&1 || stop 2 "the lab did not come up: $(tail -n 3 "$work/lab.log")"
   scheme=http
   [[ ! -e $lab/ca.pem ]] || scheme=https
-  start_bot
+  : >"$work/bot.log"
+  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
+  await_bot $! "$work/bot.log" ' ready, '
 }
 
 # Asks, approves with as many people as the plan needs, and waits until it is done. Sets `run_ms`.

@@ -36,10 +36,12 @@ record Patience(Engine.Watched cluster, Clock clock, ExecutorService threads) {
                 .map(EndpointView::endpoint)
                 .toList();
         var views = doubtful.isEmpty() ? first : better(first, askOnce(endpoints));
+        // If all are late, the cause may well be the bot's: it has just started, or its machine is overloaded.
+        var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
         for (var view : views) {
             if (!isLate(view, views)) {
                 known.end(view.endpoint());
-            } else if (doubtful.contains(view.endpoint())) {
+            } else if (anyInTime && doubtful.contains(view.endpoint())) {
                 known.prove(view.endpoint(), clock.elapsed());
             }
         }

@@ -78,6 +78,14 @@ final class PatienceTest {
     }
 
     @Test
+    void a_look_that_nobody_answered_shortens_no_later_one() throws Exception {
+        change = PatienceTest::late;
+        new Observer(watched, clock).look(List.of());
+        change = view -> isTry(1, view) ? late(view) : view;
+        assertThat(healthy()).isEqualTo(3);
+    }
+
+    @Test
     void a_member_that_has_answered_again_gets_two_tries_again() throws Exception {
         cluster.freeze(3);
         assertThat(healthy()).isEqualTo(2);
