@@ -142,10 +142,7 @@ final class Observer {
             var snapshots = cluster.etcd().snapshots();
             var views = new ArrayList<>(patience.ask(cluster.inventory().endpoints()));
             views.addAll(patience.ask(UnlistedEndpoints.of(views, cluster.inventory())));
-            var hosts = new ArrayList<HostView>();
-            for (var visit : visits) {
-                hosts.add(patience.end(visit, views));
-            }
+            var hosts = patience.end(visits, views);
             return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
         }
     }

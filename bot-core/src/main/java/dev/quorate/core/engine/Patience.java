@@ -92,18 +92,43 @@ record Patience(Engine.Watched cluster, Clock clock, ExecutorService threads) {
                 host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, brief ? BRIEFLY : HOST)));
     }
 
-    /// A host counts as silent only while its endpoint is silent too. One that shows any life gets the full time.
-    HostView end(Visit visit, List<EndpointView> endpoints) throws InterruptedException {
+    /// Waits for the visits. A host that was not reached in time, although its endpoint shows life, is visited again.
+    List<HostView> end(List<Visit> visits, List<EndpointView> endpoints) throws InterruptedException {
+        var views = new ArrayList<Future<HostView>>();
+        for (var visit : visits) {
+            views.add(threads.submit(() -> end(visit, endpoints)));
+        }
+        return Observer.all(views);
+    }
+
+    private HostView end(Visit visit, List<EndpointView> endpoints) throws InterruptedException {
+        var host = visit.host();
+        var known = cluster.silences();
         var view = Observer.all(List.of(visit.view())).getFirst();
-        var away = view instanceof HostView.Unreached unreached && AWAY.contains(unreached.obstacle());
-        if (away && isSilent(visit.host(), endpoints)) {
-            if (!visit.brief()) {
-                cluster.silences().hosts.prove(visit.host(), clock.elapsed());
+        if (!isAway(view)) {
+            known.hosts.end(host);
+            known.logins.end(host);
+            return view;
+        }
+        if (isSilent(host, endpoints)) {
+            if (!visit.brief() && endpoints.stream().anyMatch(one -> !isLate(one, endpoints))) {
+                known.hosts.prove(host, clock.elapsed());
             }
             return view;
         }
-        cluster.silences().hosts.end(visit.host());
-        return away && visit.brief() ? cluster.hosts().look(visit.host(), visit.focus(), HOST) : view;
+        known.hosts.end(host);
+        if (!visit.brief() && known.logins.has(host, clock.elapsed())) {
+            return view;
+        }
+        var second = cluster.hosts().look(host, visit.focus(), HOST);
+        if (isAway(second)) {
+            known.logins.prove(host, clock.elapsed());
+        }
+        return second;
+    }
+
+    private static boolean isAway(HostView view) {
+        return view instanceof HostView.Unreached unreached && AWAY.contains(unreached.obstacle());
     }
 
     private static boolean isSilent(Address host, List<EndpointView> endpoints) {

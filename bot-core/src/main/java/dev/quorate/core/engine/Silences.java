@@ -14,6 +14,8 @@ public final class Silences {
 
     final Of<Url> endpoints = new Of<>();
     final Of<Address> hosts = new Of<>();
+    /// Hosts that live, and twice let nobody log in.
+    final Of<Address> logins = new Of<>();
 
     static final class Of<T> {
         private final Map<T, Duration> proven = new ConcurrentHashMap<>();

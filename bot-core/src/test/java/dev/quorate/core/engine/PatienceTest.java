@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ final class PatienceTest {
             cluster.inventory(List.of("console:ops")).endpoints();
     private final Url third = endpoints.getLast();
     private final List<EndpointView> tries = new CopyOnWriteArrayList<>();
+    private final AtomicInteger visits = new AtomicInteger();
     private volatile Duration forHost = Duration.ZERO;
     private volatile UnaryOperator<EndpointView> change = view -> view;
     private final Engine.Watched watched = new Engine.Watched(
@@ -105,6 +107,16 @@ final class PatienceTest {
         assertThat(waitForHost()).isEqualTo(Duration.ofSeconds(5));
     }
 
+    @Test
+    void a_living_host_that_is_not_reached_is_visited_twice_and_then_once() throws Exception {
+        cluster.unreachable(3);
+        change = view -> new EndpointView.Silent(view.endpoint(), view.evidence(), EndpointView.Silence.REFUSED, "no");
+        waitForHost();
+        assertThat(visits).hasValue(2);
+        waitForHost();
+        assertThat(visits).hasValue(3);
+    }
+
     private EndpointView told(EndpointView view) {
         if (view.endpoint().equals(third)) {
             tries.add(view);
@@ -142,6 +154,7 @@ final class PatienceTest {
         public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
             if (host.equals(third.address())) {
                 forHost = deadline;
+                visits.incrementAndGet();
             }
             return cluster.look(host, focus, deadline);
         }
