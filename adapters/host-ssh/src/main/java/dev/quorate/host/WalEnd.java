@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 /// - `snapshot`: the newest snapshot record. etcd ignores it until a state commits its index.
 record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote, long commit, Snapshot snapshot) {
     private static final WalEnd NOTHING = new WalEnd(false, 0, 0, 0, 0, 0, new Snapshot(0, 0));
-    private static final long METADATA = 1;
-    private static final long ENTRY = 2;
+    static final long METADATA = 1;
+ static final long ENTRY = 2;
     static final long STATE = 3;
     private static final long SNAPSHOT = 5;
 
@@ -45,17 +45,18 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
     static Reading read(InputStream log, List<WalFile> files, Consumer<WalTail> tail) throws IOException {
         var end = NOTHING;
         var checksum = 0;
+ var removal = new OwnRemoval();
         for (var file : files) {
             var last = file.equals(files.getLast());
             var records = new WalRecords(log, file, last, checksum);
-            switch (end.scan(records)) {
+            switch (end.scan(records, removal)) {
                 case ScanFailed(var why) -> {
                     return new Damaged(why);
                 }
                 case Scanned(var reached, var torn) -> {
                     records.skipRest();
                     if (last) {
-                        tail.accept(new WalTail(file, records.end(), reached));
+                        tail.accept(new WalTail(file, records.end(), reached, removal.without()));
                         return reached.found(files.getFirst(), torn);
                     }
                     end = reached;
@@ -66,7 +67,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
         return new NoEntry();
     }
 
-    private Scan scan(WalRecords records) throws IOException {
+    private Scan scan(WalRecords records, OwnRemoval removal) throws IOException {
         var end = this;
         while (true) {
             switch (records.next()) {
@@ -74,7 +75,10 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
                 when type < METADATA || type > SNAPSHOT -> {
                     return new ScanFailed("it has a record of the unknown type " + type);
                 }
-                case WalRecords.Whole(var type, var data) -> end = end.after(type, data);
+                case WalRecords.Whole whole -> {
+ removal.note(whole);
+ end = end.after(whole.type(), whole.data());
+ }
                 case WalRecords.End _ -> {
                     return new Scanned(end, false);
                 }

@@ -1,5 +1,9 @@
 package dev.quorate.host;
 
+import dev.quorate.core.database.ProtoFields;
+import dev.quorate.core.cluster.Fingerprint;
+import java.util.Optional;
+import java.util.List;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -8,32 +12,64 @@ import java.util.HexFormat;
 
 /// The end of a write-ahead log, and the record that commits all entries before it. The leader of a one-member cluster
 /// writes the same record to its own log. See docs/decisions/0010-commit-before-a-lone-start.md.
-record WalTail(WalFile file, WalRecords.Position position, WalEnd log) {
+///
+/// - `rewritten`: entries that are written again before it, to replace those with the same indexes
+record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<ProtoFields> rewritten) {
     Command commit(String directory) {
-        return Command.of(
+        var records = Base64.getEncoder().encodeToString(records());
+        return new Command(
                 Script.COMMIT_LOG,
-                directory,
-                HexFormat.of().toHexDigits(file.number()),
-                Long.toString(position.offset()),
-                position.found(),
-                Base64.getEncoder().encodeToString(framed(record())));
+                List.of(
+                        directory,
+                        HexFormat.of().toHexDigits(file.number()),
+                        Long.toString(position.offset()),
+                        position.found(),
+                        Fingerprint.sha256(records)),
+                new Command.Text(records),
+                Optional.empty());
     }
 
-    /// `walpb.Record{type=1, crc=2, data=3}` around `raftpb.HardState{term=1, vote=2, commit=3}`.
-    private byte[] record() {
+    private byte[] records() {
+        var records = new ByteArrayOutputStream();
+        var checksum = position.checksum();
+        for (var entry : rewritten) {
+            checksum = append(records, WalEnd.ENTRY, entry(entry), checksum);
+        }
+        var _ = append(records, WalEnd.STATE, state(), checksum);
+        return records.toByteArray();
+    }
+
+    /// Appends `walpb.Record{type=1, crc=2, data=3}`, and returns the checksum of the log up to it.
+    private static int append(ByteArrayOutputStream records, long type, byte[] data, int before) {
+        var checksum = ResumableCrc32c.update(before, ByteBuffer.wrap(data));
+        var record = new ByteArrayOutputStream();
+        number(record, 1, type);
+        number(record, 2, Integer.toUnsignedLong(checksum));
+        bytes(record, 3, data);
+        records.writeBytes(framed(record.toByteArray()));
+        return checksum;
+    }
+
+    /// `raftpb.Entry{Type=1, Term=2, Index=3, Data=4}`.
+    private static byte[] entry(ProtoFields fields) {
+        var entry = new ByteArrayOutputStream();
+        for (var field = 1; field <= 3; field++) {
+            number(entry, field, fields.number(field));
+        }
+        var data = new byte[fields.bytes(4).remaining()];
+        fields.bytes(4).duplicate().get(data);
+        bytes(entry, 4, data);
+        return entry.toByteArray();
+    }
+
+    /// `raftpb.HardState{term=1, vote=2, commit=3}`.
+    private byte[] state() {
         var state = new ByteArrayOutputStream();
         // A crash may have happened between writing a new term's entries and writing its state.
         number(state, 1, Math.max(log.seenTerm(), log.term()));
         number(state, 2, log.seenTerm() < log.term() ? 0 : log.vote());
         number(state, 3, Math.max(log.index(), log.commit()));
-        var data = state.toByteArray();
-        var record = new ByteArrayOutputStream();
-        number(record, 1, WalEnd.STATE);
-        number(record, 2, Integer.toUnsignedLong(ResumableCrc32c.update(position.checksum(), ByteBuffer.wrap(data))));
-        record.write(3 << 3 | 2);
-        record.write(data.length);
-        record.writeBytes(data);
-        return record.toByteArray();
+        return state.toByteArray();
     }
 
     /// The length comes first. Its highest byte counts the zeros that pad the record to eight bytes.
@@ -48,6 +84,16 @@ record WalTail(WalFile file, WalRecords.Position position, WalEnd log) {
 
     private static void number(ByteArrayOutputStream message, int field, long value) {
         message.write(field << 3);
+        varint(message, value);
+    }
+
+    private static void bytes(ByteArrayOutputStream message, int field, byte[] value) {
+        message.write(field << 3 | 2);
+        varint(message, value.length);
+        message.writeBytes(value);
+    }
+
+    private static void varint(ByteArrayOutputStream message, long value) {
         var rest = value;
         for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
             message.write((int) (rest & 0x7f) | 0x80);

@@ -1,7 +1,11 @@
-# commit-log.sh DIRECTORY NUMBER OFFSET FOUND RECORD: ends the write-ahead log with RECORD (base64) at byte OFFSET of its last
+# commit-log.sh DIRECTORY NUMBER OFFSET FOUND SHA256: ends the write-ahead log with stdin (base64) at byte OFFSET of its last
 # file. The caller has read that file: its name begins with NUMBER, and FOUND (hex) follows its last whole record. That is unused
 # space or half a record, which etcd would cut off too. Exit 3: no, and nothing was changed; 4: nobody knows.
-directory=$1 number=$2 offset=$3 found=$4 record=$5
+directory=$1 number=$2 offset=$3 found=$4 sha256=$5
+
+# A connection that breaks in the middle looks like an end of file.
+records=$(cat)
+[ "$(printf %s "$records" | sha256sum)" = "$sha256  -" ] || no "what arrived for the log is not what was sent"
 
 for log in "${QUORATE_WAL:-$directory/member/wal}"/????????????????-????????????????.wal; do :; done
 case ${log##*/} in "$number"-*) ;; *) no "the log in $directory has another last file than the one that was read" ;; esac
@@ -12,5 +16,5 @@ there=$(as_owner od -An -v -tx1 -j "$offset" -N 8 -- "$log") || no "$log is shor
 [ "$(printf %s "$there" | tr -d ' \n')" = "$found" ] || no "$log has changed since it was read"
 # Not with dd's own seek: below its block size that empties the file.
 as_owner truncate --size="$offset" -- "$log" || exit 4
-printf %s "$record" | base64 -d | as_owner dd of="$log" iflag=fullblock oflag=append conv=notrunc,fsync status=none || exit 4
+printf %s "$records" | base64 -d | as_owner dd of="$log" iflag=fullblock oflag=append conv=notrunc,fsync status=none || exit 4
 echo "$log is committed to its end"

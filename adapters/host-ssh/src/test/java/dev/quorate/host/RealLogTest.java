@@ -275,6 +275,18 @@ final class RealLogTest {
         }
     }
 
+    @Test
+    void a_member_whose_own_removal_was_never_committed_goes_on_alone_with_all_writes() throws Exception {
+        try (var member = new RealMember(data, 100_000, "--strict-reconfig-check=false", "--election-timeout=3000")) {
+            member.leaveWithoutQuorum("last");
+            member.kill();
+            assertThat(commit(tail()).err()).isEmpty();
+            member.start("--force-new-cluster");
+            member.put("next", new byte[] {8});
+            assertThat(member.get("last")).containsExactly(7);
+        }
+    }
+
     @ParameterizedTest(name = "{0} bytes of half a record")
     @ValueSource(ints = {0, 3, 60})
     void committing_keeps_every_whole_record_and_refuses_a_log_that_has_changed(int torn) throws Exception {

@@ -1,5 +1,7 @@
 package dev.quorate.host;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.net.http.HttpTimeoutException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -69,6 +71,23 @@ final class RealMember implements AutoCloseable {
                 .redirectOutput(data.resolveSibling("etcd.log").toFile())
                 .start();
         awaitQuiet();
+    }
+
+    /// Adds a voter that never starts, so that nothing is committed any more. While this member still leads, asks for
+    /// its own removal and then for a write. Both get into its log, and neither gets an answer.
+    void leaveWithoutQuorum(String key) throws IOException, InterruptedException {
+        var own = post("/v3/maintenance/status", "{}").path("header").path("member_id").asText();
+        post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + freePort() + "\"]}");
+        unanswered("/v3/cluster/member/remove", "{\"ID\":\"" + own + "\"}");
+        unanswered("/v3/kv/put", "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\",\"value\":\"Bw==\"}");
+    }
+
+    private void unanswered(String path, String body) {
+        var request = HttpRequest.newBuilder(URI.create(client + path))
+                .timeout(Duration.ofMillis(500))
+                .POST(BodyPublishers.ofString(body))
+                .build();
+        assertThatThrownBy(() -> http.send(request, BodyHandlers.ofString())).isInstanceOf(HttpTimeoutException.class);
     }
 
     void put(String key, byte[] value) throws IOException, InterruptedException {

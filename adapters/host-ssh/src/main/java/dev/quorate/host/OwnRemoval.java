@@ -1,0 +1,52 @@
+package dev.quorate.host;
+
+import dev.quorate.core.database.ProtoFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Follows a log's records and finds a removal of its own member among the entries that are not known to be committed.
+/// etcd would apply that removal and exit, at this start and at every later one.
+final class OwnRemoval {
+    private static final long CONF_CHANGE = 1;
+    private static final long REMOVE_NODE = 1;
+
+    private long member;
+    private final List<ProtoFields> entries = new ArrayList<>();
+
+    /// `Metadata{NodeID=1}`, `raftpb.Entry{Type=1, Term=2, Index=3, Data=4}`, `raftpb.HardState{commit=3}`.
+    void note(WalRecords.Whole record) {
+        var data = record.data();
+        if (record.type() == WalEnd.METADATA) {
+            member = data.number(1);
+        } else if (record.type() == WalEnd.ENTRY) {
+            // An entry replaces all from its index on.
+            while (!entries.isEmpty() && entries.getLast().number(3) >= data.number(3)) {
+                entries.removeLast();
+            }
+            if (removesIt(data)) {
+                entries.add(new ProtoFields(Map.of(2, data.number(2), 3, data.number(3)), Map.of()));
+            } else if (!entries.isEmpty()) {
+                entries.add(data);
+            }
+        } else if (record.type() == WalEnd.STATE
+                && !entries.isEmpty()
+                && data.number(3) >= entries.getFirst().number(3)) {
+            entries.clear();
+        }
+    }
+
+    /// Returns the entries from the removal on, with an empty one in its place. None if there is no such removal.
+    List<ProtoFields> without() {
+        return List.copyOf(entries);
+    }
+
+    /// `raftpb.ConfChange{Type=2, NodeID=3}`.
+    private boolean removesIt(ProtoFields entry) {
+        if (entry.number(1) != CONF_CHANGE) {
+            return false;
+        }
+        var change = ProtoFields.of(entry.bytes(4));
+        return change.number(2) == REMOVE_NODE && change.number(3) == member;
+    }
+}
