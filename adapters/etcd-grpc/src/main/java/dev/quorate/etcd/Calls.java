@@ -1,5 +1,7 @@
 package dev.quorate.etcd;
 
+import io.etcd.jetcd.api.AlarmMember;
+import java.util.function.Predicate;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
@@ -53,7 +55,8 @@ final class Calls {
                 case EtcdCall.Add(var peerUrl, var learner) -> add(peerUrl, learner, session);
                 case EtcdCall.Update(var member, var peerUrl) -> update(member, peerUrl, session);
                 case EtcdCall.Promote(var member) -> promote(member, session);
-                case EtcdCall.DisarmCorrupt _ -> disarm(via, within);
+                case EtcdCall.DisarmCorrupt _ -> disarm(Dialect::isCorrupt, " CORRUPT", via, within);
+ case EtcdCall.DisarmAlarms _ -> disarm(_ -> true, "", via, within);
                 case EtcdCall.TryWrite _ -> tryWrite(session);
                 case EtcdCall.Save(var fileName) -> saver.save(fileName, session, via, within, transfer);
             };
@@ -103,17 +106,17 @@ final class Calls {
     }
 
     /// Uses a bare channel, because jetcd does not know the CORRUPT alarm.
-    private Outcome disarm(Url via, Duration within) {
+    private Outcome disarm(Predicate<AlarmMember> which, String kind, Url via, Duration within) {
         var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
         var channel = dialer.channel(via, within);
         try {
             var line = logins.on(channel, via, deadline);
             var etcd = MaintenanceGrpc.newBlockingStub(line).withDeadline(deadline);
             var raised = etcd.alarm(Dialect.allAlarms()).getAlarmsList().stream()
-                    .filter(Dialect::isCorrupt)
+                    .filter(which)
                     .toList();
             raised.forEach(alarm -> etcd.alarm(Dialect.withoutAlarm(alarm)));
-            return done("took away " + raised.size() + (raised.size() == 1 ? " alarm" : " alarms") + " CORRUPT");
+            return done("took away " + raised.size() + (raised.size() == 1 ? " alarm" : " alarms") + kind);
         } finally {
             channel.shutdownNow();
         }

@@ -88,7 +88,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
             case EtcdCall.TryWrite _ -> HttpReplies.foreign(via, "no leases");
             case EtcdCall.Promote _ -> HttpReplies.foreign(via, "no learners");
             case EtcdCall.MoveLeader _ -> HttpReplies.foreign(via, "no way to move a lead");
-            case EtcdCall.DisarmCorrupt _ -> HttpReplies.foreign(via, "no alarms");
+            case EtcdCall.DisarmCorrupt _, EtcdCall.DisarmAlarms _ -> HttpReplies.foreign(via, "no alarms");
             case EtcdCall.Save _ -> HttpReplies.foreign(via, "no snapshots");
         };
     }

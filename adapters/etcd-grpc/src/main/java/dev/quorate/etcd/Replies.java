@@ -150,7 +150,8 @@ final class Replies {
             case EtcdCall.Promote(var member) -> "Member " + member.hex();
             case EtcdCall.TryWrite _ -> "A lease";
             case EtcdCall.Add(var peerUrl, _) -> "A member at " + peerUrl;
-            case EtcdCall.DisarmCorrupt _ -> "The alarm CORRUPT";
+            case EtcdCall.DisarmAlarms _ -> "An alarm";
+ case EtcdCall.DisarmCorrupt _ -> "The alarm CORRUPT";
             case EtcdCall.Save(var fileName) -> "A snapshot " + fileName;
         };
     }

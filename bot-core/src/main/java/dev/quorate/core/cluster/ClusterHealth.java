@@ -74,6 +74,11 @@ public sealed interface ClusterHealth permits Picture {
 
         /// Returns a copy without CORRUPT alarms.
         public Clear disarmed() {
+            return disarmed(Alarm.Kind.CORRUPT);
+        }
+
+        /// Returns a copy without the alarms of this kind.
+        public Clear disarmed(Alarm.Kind kind) {
             return new Clear(
                     id,
                     members,
@@ -81,7 +86,7 @@ public sealed interface ClusterHealth permits Picture {
                     term,
                     revision,
                     alarms.stream()
-                            .filter(alarm -> alarm.kind() != Alarm.Kind.CORRUPT)
+                            .filter(alarm -> alarm.kind() != kind)
                             .toList(),
                     health,
                     agreeing);

@@ -76,6 +76,10 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return facts.getOrDefault("data/" + host, "").contains(" of ");
     }
 
+    public boolean isRaised(Alarm.Kind kind) {
+        return facts.keySet().stream().anyMatch(key -> key.startsWith("alarm/") && key.endsWith("/" + kind));
+    }
+
     public String hex() {
         var text = new StringBuilder();
         facts.forEach((key, value) ->

@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -86,7 +87,8 @@ record StepAttempt(Plan plan, Mark mark) {
         return mark.isBack() && step().undo() instanceof Undo.By(_, _, var undone) ? undone : step().after();
     }
 
-    /// Returns the guards' objection, without a final period.
+    /// Returns the guards' objection, without a final period. NOSPACE is a reason not to plan an add, but etcd
+    /// carries one out, and a recovery has to.
     Optional<String> objection(ClusterState seen) {
         var empty = effects().host().filter(host -> effects().resumes() && isEmpty(seen, host));
         if (empty.isPresent()) {
@@ -96,7 +98,7 @@ record StepAttempt(Plan plan, Mark mark) {
             return Optional.empty();
         }
         return seen.health() instanceof ClusterHealth.Clear health
-                ? Guard.objection(Calls.change(action(), health), health, ours(health))
+                ? Guard.objection(Calls.change(action(), health), health.disarmed(Alarm.Kind.NOSPACE), ours(health))
                         .map(objection -> withoutStop(objection.why()))
                 : Optional.of("the cluster cannot be seen clearly now");
     }

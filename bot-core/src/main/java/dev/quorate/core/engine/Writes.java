@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.port.EtcdCall;
@@ -16,7 +17,7 @@ record Writes(EtcdPort etcd) {
     }
 
     private EndpointView tried(EndpointView view) {
-        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current
+        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current current && !isFull(current)
                 ? switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
                     case Outcome.Done _ -> view;
                     case Outcome.Refused(var why) -> takesNone(answered, why);
@@ -24,6 +25,11 @@ record Writes(EtcdPort etcd) {
                     case Outcome.Unknown(var why) -> takesNone(answered, why);
                 }
                 : view;
+    }
+
+    /// A full database refuses every write. The list of alarms came through the log, which shows as much as a write.
+    private static boolean isFull(EndpointView.Current current) {
+        return current.alarms().stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
     }
 
     private static EndpointView takesNone(EndpointView.Answered answered, String why) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.MemberId;
@@ -35,12 +36,19 @@ public final class Summary {
         return progress.request().plan().title() + members(progress) + quorum + ". Approval to here: "
                 + seconds(Duration.between(progress.permitted(), now)) + " (" + String.join(", ", steps(entries))
                 + ")." + SetAsideText.of(progress.request().plan(), entries)
+                + full(verified)
                 + endpoints(progress.request().plan())
                 + upgrade(progress.request().plan())
                 + (progress.request().plan().onlyClears()
                         ? " For the plan that was asked for, say `ask again "
                                 + progress.digest().brief() + "`."
                         : "");
+    }
+
+    private static String full(List<RunEvent.Verified> verified) {
+        return !verified.isEmpty() && verified.getLast().seen().isRaised(Alarm.Kind.NOSPACE)
+                ? " The database is full (alarm NOSPACE), so etcd refuses writes. `health` says how to free space."
+                : "";
     }
 
     private static String members(Progress progress) {

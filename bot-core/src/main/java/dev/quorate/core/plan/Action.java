@@ -138,6 +138,17 @@ public sealed interface Action {
         }
     }
 
+    /// Clear every alarm. etcd raises NOSPACE again at the next write if a database is still at its quota.
+    record DisarmAlarms() implements OnCluster {
+        @Override
+        public Effects effects() {
+            return Effects.ofCall(
+                    new Change.None(),
+                    Set.of(new Fact.Alarms(Alarm.Kind.CORRUPT), new Fact.Alarms(Alarm.Kind.NOSPACE)),
+                    new Need.Administration());
+        }
+    }
+
     /// A command on a host, over SSH.
     sealed interface OnHost extends Action {
         Address host();

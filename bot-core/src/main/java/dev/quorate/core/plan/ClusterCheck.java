@@ -241,7 +241,10 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return Looking.clearly(seen, health -> {
+            return Looking.clearly(seen, this::on);
+}
+
+Verdict on(ClusterHealth.Clear health) {
                 var quorum = health.quorum();
                 if (quorum.voters() != voters || health.members().size() != voters) {
                     return Verdict.not("the list has " + health.members());
@@ -256,7 +259,7 @@ public sealed interface ClusterCheck extends Check {
                         ? Verdict.holds(
                                 quorum.words() + ", revision " + health.revision() + ", leader " + health.leader())
                         : Verdict.never("revision " + health.revision() + " is lower than " + revision + " was");
-            });
+
         }
     }
 

@@ -58,10 +58,10 @@ public final class Commands {
             case HostCheck.Runs(var host, var unit) -> List.of(show(host, unit, "ActiveState,MainPID"));
             case HostCheck.HoldsLog(var host, var directory, _) ->
                 List.of(sudo(host, "ls -A " + directory + "/member/wal"));
-            case ClusterCheck.AllHealthy _, ClusterCheck.HealthyVoters _ -> List.of(etcdctl.health());
+            case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _, ClusterCheck.HealthyVoters _ -> List.of(etcdctl.health());
             case DataCheck.SameData _, DataCheck.OutsideMajority _ -> List.of(etcdctl.hashes());
             case DataCheck.LogCommitted _ -> List.of();
-            case DataCheck.NotCorrupt _ -> List.of(etcdctl.says("alarm list"));
+            case DataCheck.NotCorrupt _, RecoveryCheck.NoOldAlarm _ -> List.of(etcdctl.says("alarm list"));
             case HostCheck.Fenced(var host, var unit) -> List.of(show(host, unit, "LoadState,ActiveState,MainPID"));
             case HostCheck.Unmasked(var host, var unit) -> List.of(show(host, unit, "LoadState"));
             case HostCheck.Cleared(var host, var unit) -> List.of(show(host, unit, "LoadState,DropInPaths"));
@@ -101,7 +101,7 @@ public final class Commands {
             case Action.AddVoter(var url) -> List.of(etcdctl.adds("NEW", url));
             case Action.UpdatePeerUrl(var id, var url) -> List.of(etcdctl.updates(id, url));
             case Action.Promote _ -> List.of(etcdctl.says("member promote NEW_ID"));
-            case Action.DisarmCorrupt _ -> List.of(etcdctl.says("alarm disarm"));
+            case Action.DisarmCorrupt _, Action.DisarmAlarms _ -> List.of(etcdctl.says("alarm disarm"));
             case Action.RemoveAdded _ -> List.of(etcdctl.says("member remove NEW_ID"));
             case Action.OnHost onHost -> onHost(onHost);
         };

@@ -243,7 +243,8 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             return new ClusterCheck.StandsAlone(member).on(seen) instanceof Verdict.Not not
                     ? not
-                    : Verdict.holds("member " + member + " is the only one, and a write came through");
+                    : Verdict.holds("member " + member + " is the only one, and "
+ + (FreeingSpace.in(seen).isPresent() ? "its full database refuses writes" : "a write came through"));
         }
     }
 

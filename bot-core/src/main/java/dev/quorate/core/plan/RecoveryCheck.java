@@ -1,5 +1,6 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -147,6 +148,46 @@ public sealed interface RecoveryCheck extends Check {
                             unit -> unit.stopped()
                                     ? Verdict.not(unit.name() + " is " + unit.activeState())
                                     : Verdict.holds(unit.name() + " is started with its usual settings"));
+        }
+    }
+
+    /// No alarm is left, except NOSPACE for a database that is at this quota, where the next write would raise it again.
+    record NoOldAlarm(long quota) implements RecoveryCheck {
+        /// etcd raises NOSPACE when a request would not fit, so a little before the quota is reached.
+        private static final double FULL = 0.95;
+
+        @Override
+        public String words() {
+            return "no alarm is raised, except NOSPACE for a database at its quota of " + quota + " bytes";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            var isFull = seen.answered().stream().anyMatch(view -> view.status().dbBytes() >= FULL * quota);
+            return Looking.clearly(seen, health -> {
+                var old = (isFull ? health.disarmed(Alarm.Kind.NOSPACE) : health).alarms();
+                if (!old.isEmpty()) {
+                    return Verdict.not("the alarm " + old.getFirst().kind() + " is raised");
+                }
+                return Verdict.holds(
+                        health.alarms().isEmpty()
+                                ? "no alarm is raised"
+                                : "the database is at its quota, so the alarm NOSPACE stays");
+            });
+        }
+    }
+
+    /// There are exactly `voters` members, all healthy voters. Their database may be full.
+    record AllBack(int voters) implements RecoveryCheck {
+        @Override
+        public String words() {
+            return "all " + voters + " voters are healthy, none else is listed, and no alarm but NOSPACE is raised";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.clearly(
+                    seen, health -> new ClusterCheck.AllHealthy(voters, 0).on(health.disarmed(Alarm.Kind.NOSPACE)));
         }
     }
 }

@@ -18,6 +18,9 @@ public sealed interface EtcdCall {
     /// Clear every CORRUPT alarm, so that etcd accepts writes again.
     record DisarmCorrupt() implements EtcdCall {}
 
+    /// Clears the alarms of every kind.
+    record DisarmAlarms() implements EtcdCall {}
+
     /// Test writes without storing data: grant leases that hold no key and expire after a minute. The call is done as
     /// soon as etcd has applied one of them.
     record TryWrite() implements EtcdCall {}

@@ -22,7 +22,8 @@ final class ChangeLogCodec {
             case EtcdCall.Promote(var member) -> List.of(via.toString(), "Promote", member.hex());
             case EtcdCall.Update(var member, var url) ->
                 List.of(via.toString(), "Update", member.hex(), url.toString());
-            case EtcdCall.DisarmCorrupt _ -> List.of(via.toString(), "DisarmCorrupt", "all");
+            case EtcdCall.DisarmAlarms _ -> List.of(via.toString(), "DisarmAlarms", "all");
+ case EtcdCall.DisarmCorrupt _ -> List.of(via.toString(), "DisarmCorrupt", "all");
             case EtcdCall.Save(var file) -> List.of(via.toString(), "Save", file);
         };
     }
@@ -39,7 +40,8 @@ final class ChangeLogCodec {
             case "AddVoter" -> new EtcdCall.Add(url(about), false);
             case "Promote" -> new EtcdCall.Promote(member(about));
             case "Update" -> new EtcdCall.Update(member(about), url(words.get(3)));
-            case "DisarmCorrupt" -> new EtcdCall.DisarmCorrupt();
+            case "DisarmAlarms" -> new EtcdCall.DisarmAlarms();
+ case "DisarmCorrupt" -> new EtcdCall.DisarmCorrupt();
             case "Save" -> new EtcdCall.Save(about);
             default -> throw new IllegalArgumentException("no call to etcd: " + words);
         };

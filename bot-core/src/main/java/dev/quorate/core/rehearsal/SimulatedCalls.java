@@ -23,7 +23,7 @@ record SimulatedCalls(SimulatedWorld world, Member via, Duration deadline) {
             case EtcdCall.Save _,
                     EtcdCall.MoveLeader _,
                     EtcdCall.Promote _,
-                    EtcdCall.DisarmCorrupt _,
+                    EtcdCall.DisarmCorrupt _, EtcdCall.DisarmAlarms _,
                     EtcdCall.TryWrite _ -> true;
             case EtcdCall.Add(_, var learner) -> learner;
             case EtcdCall.Remove _, EtcdCall.Update _ -> false;
@@ -91,7 +91,15 @@ record SimulatedCalls(SimulatedWorld world, Member via, Duration deadline) {
         return proposed(new Change.None(), "disarmed CORRUPT");
     }
 
+    Outcome disarmAll() {
+        world.raft.alarms.clear();
+        return proposed(new Change.None(), "disarmed all");
+    }
+
     Outcome tryWrite() {
+        if (!world.raft.alarms.isEmpty()) {
+            return new Outcome.Refused("etcd refuses writes while an alarm is raised");
+        }
         return world.raft.quorum(world::answers).holds()
                 ? new Outcome.Done(List.of("a write came through"))
                 : new Outcome.Unknown(InjectedFailures.noAnswer(deadline));

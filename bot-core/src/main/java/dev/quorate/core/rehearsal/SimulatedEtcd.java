@@ -116,7 +116,8 @@ final class SimulatedEtcd {
             case EtcdCall.Remove(var member) -> calls.remove(member);
             case EtcdCall.Add(var url, var learner) -> calls.add(url, learner);
             case EtcdCall.Update(var member, var url) -> calls.update(member, url);
-            case EtcdCall.DisarmCorrupt _ -> calls.disarm();
+            case EtcdCall.DisarmAlarms _ -> calls.disarmAll();
+ case EtcdCall.DisarmCorrupt _ -> calls.disarm();
             case EtcdCall.Promote(var member) -> calls.promote(member);
             case EtcdCall.TryWrite _ -> calls.tryWrite();
         };

@@ -1,5 +1,6 @@
 package dev.quorate.core.run;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
@@ -129,10 +130,10 @@ public final class Drift {
     }
 
     /// etcd may raise an alarm for more members until the step that disarms it. That alarm is the reason for the plan.
+    /// NOSPACE also returns after that step, as long as the database is full.
     private static boolean isDisarmed(Plan plan, int begun, Fingerprint.Difference difference) {
-        var steps = difference.is().isEmpty()
-                ? plan.steps().subList(0, begun)
-                : plan.steps().subList(begun, plan.steps().size());
+        var mayReturn = difference.key().endsWith("/" + Alarm.Kind.NOSPACE);
+        var steps = difference.is().isEmpty() ? plan.steps().subList(0, begun) : plan.steps().subList(mayReturn ? 0 : begun, plan.steps().size());
         return difference.kind().equals("alarm")
                 && steps.stream()
                         .flatMap(step -> step.effects().explains().stream())

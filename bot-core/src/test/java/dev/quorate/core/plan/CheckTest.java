@@ -246,7 +246,12 @@ class CheckTest {
                         Scene.of(1),
                         "holds",
                         "usual settings"),
-                row("not alone", new ClusterCheck.StandsAlone(Scene.id(1)), Scene.of(2), "not", "2 voters"),
+                row("an old alarm", new RecoveryCheck.NoOldAlarm(1L << 40), Scene.of(1).alarm(TWO, Alarm.Kind.NOSPACE), "not", "NOSPACE is raised"),
+row("a full database", new RecoveryCheck.NoOldAlarm(1), Scene.of(1).alarm(TWO, Alarm.Kind.NOSPACE), "holds", "NOSPACE stays"),
+row("full and corrupt", new RecoveryCheck.NoOldAlarm(1), Scene.of(1).alarm(TWO, Alarm.Kind.CORRUPT), "not", "CORRUPT is raised"),
+row("back and full", new RecoveryCheck.AllBack(3), Scene.of(3).alarm(TWO, Alarm.Kind.NOSPACE), "holds", "3 healthy"),
+row("back and corrupt", new RecoveryCheck.AllBack(3), Scene.of(3).alarm(TWO, Alarm.Kind.CORRUPT), "not", "alarms are raised"),
+row("not alone", new ClusterCheck.StandsAlone(Scene.id(1)), Scene.of(2), "not", "2 voters"),
                 row(
                         "alone with a learner that etcd has kept",
                         new ClusterCheck.StandsAlone(Scene.id(1)),

@@ -46,6 +46,10 @@ record JointStart(Ask ask, LostCluster cluster) {
         var voters = voters(survivors);
         steps.add(healthy(voters));
         steps.add(VerifySteps.sameData(ask, voters));
+        var alarms = new StoredAlarms(ask, survivors);
+        if (!alarms.isEmpty()) {
+            steps.add(alarms.clear());
+        }
         empty.forEach(place ->
                 steps.add(HostSteps.unmaskUnchanged(place, new ClusterCheck.HealthyVoters(voters), Risk.DISASTER)));
         return new Plan(
@@ -141,6 +145,7 @@ record JointStart(Ask ask, LostCluster cluster) {
                 .forEach(one -> remarks.add(
                         one.place().address() + " starts last, and only if the others have all that it holds"));
         remarks.addAll(cluster.furtherThan(survivors));
+remarks.addAll(new StoredAlarms(ask, survivors).remarks());
         cluster.memberHosts().stream()
                 .filter(address -> survivors.stream()
                         .noneMatch(one -> one.place().address().equals(address)))

@@ -67,6 +67,8 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 keepData(),
                 120));
         if (!isOld()) {
+            // Also where none was read: an alarm may still be in the log, and a member that answers does not tell it.
+            steps.add(new StoredAlarms(ask, List.of(chosen)).clear());
             steps.add(VerifySteps.that(
                     ask, "Wait until " + at() + " takes writes", new DataCheck.WritesAlone(member()), 600));
         }

@@ -116,7 +116,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                     voters == 1 && !version().hasLearners()
                             ? joiningHost.toSecondVoter(chosen.log().member())
                             : joiningHost.toVoterAgain());
-            steps.add(VerifySteps.allHealthy(ask, ++voters, 0, 60));
+            steps.add(VerifySteps.allBack(ask, ++voters));
             steps.addAll(joiningHost.tidy());
             if (disabled && !joiningHost.isPod()) {
                 steps.add(HostSteps.enable(joiningHost.place()));
@@ -230,7 +230,8 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                         "; ", cluster.survivors().stream().map(Survivor::line).toList()));
         remarks.add("what only the others had is lost; " + discarded());
         remarks.addAll(cluster.furtherThan(List.of(chosen)));
-        jointStartWarning().ifPresent(remarks::add);
+        remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
+jointStartWarning().ifPresent(remarks::add);
         panic().ifPresent(remarks::add);
         StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);
         cluster.unreached()

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
@@ -19,12 +20,21 @@ public final class VerifySteps {
 
     /// Verifies that there are exactly this many voters, all healthy, and no write up to `revision` is lost.
     public static Step allHealthy(Ask ask, int voters, long revision, int waitSeconds) {
-        var title = switch (voters) {
+        return that(ask, allHealthy(voters), new ClusterCheck.AllHealthy(voters, revision), waitSeconds);
+    }
+
+    /// Like `allHealthy`, for a recovery, which also brings back a cluster whose database is full.
+    public static Step allBack(Ask ask, int voters) {
+        return that(ask, allHealthy(voters), new RecoveryCheck.AllBack(voters), 60);
+    }
+
+    private static String allHealthy(int voters) {
+        return switch (voters) {
             case 1 -> "Verify that the one voter is healthy";
             case 2 -> "Verify that both voters are healthy";
             default -> "Verify that all " + voters + " voters are healthy";
         };
-        return that(ask, title, new ClusterCheck.AllHealthy(voters, revision), waitSeconds);
+        
     }
 
     /// Returns the last step of every membership change: this many voters exist and hold the same data. Hashing a

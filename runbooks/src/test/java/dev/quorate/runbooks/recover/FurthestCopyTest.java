@@ -1,5 +1,7 @@
 package dev.quorate.runbooks.recover;
 
+import java.util.List;
+import dev.quorate.core.cluster.Alarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.DatabaseEnd;
@@ -43,6 +45,27 @@ class FurthestCopyTest {
                 .host(1, host -> stopped(host, 290, 299))
                 .host(2, host -> stopped(host, 1, 8))
                 .host(3, host -> stopped(host, 1, 8));
+    }
+
+    @Test
+    void the_card_names_the_alarms_in_the_data_that_goes_on() {
+        var alarms = List.of(new Alarm(Scene.id(3), Alarm.Kind.NOSPACE), new Alarm(Scene.id(1), Alarm.Kind.CORRUPT));
+        var scene = allStoppedTwoEmpty().host(1, host -> host.database = host.database.map(stored -> stored.alarmed(alarms)));
+
+        assertThat(String.join("\n", asking("10.0.1.1", scene).plan().remarks()))
+                .contains("the alarm NOSPACE is stored in the data", "CORRUPT is stored in the data, and it may mean 10.0.1.1");
+    }
+
+    /// etcd saves the index in its database only together with a change.
+    @Test
+    void quiet_members_that_run_are_not_told_apart_by_the_index_in_their_databases() {
+        var scene = SceneFactory.OLD.of(3);
+        for (var number = 1; number <= 3; number++) {
+            var stored = new DatabaseEnd(290, number == 1 ? 340 : 300);
+            scene.silent(number).host(number, host -> host.database = Optional.of(stored));
+        }
+
+        assertThat(asking("10.0.1.1", scene).refusal().text()).contains("nothing is lost yet");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.quorate.runbooks.recover;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import dev.quorate.core.cluster.Alarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -80,6 +82,40 @@ class LoneMemberTest {
 
             assertThat(bot.outcome().text()).contains("I took it back myself: 10.0.1.1 is no longer seen to hold data");
             assertThat(bot.cluster.acts()).containsExactly("Fence 10.0.1.1", "UnmaskAndReload 10.0.1.1");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NOSPACE", "CORRUPT"})
+    void an_alarm_of_a_member_that_is_gone_is_cleared(Alarm.Kind kind) throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            bot.cluster.raise(new Alarm(bot.cluster.memberOn(3), kind));
+            bot.runs(ASK);
+
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy");
+            assertThat(bot.answer("bob", "health")).doesNotContain(kind.name());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TryWrite", "Promote"})
+    void a_database_that_is_full_again_gets_all_its_members_back(String before) throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            var full = new Alarm(bot.cluster.memberOn(1), Alarm.Kind.NOSPACE);
+            bot.interceptor.before(before, () -> bot.cluster.raise(full));
+            bot.runs(ASK);
+
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy", "The database is full");
+        }
+    }
+
+    @Test
+    void a_member_of_a_full_cluster_can_be_restarted() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.raise(new Alarm(bot.cluster.memberOn(1), Alarm.Kind.NOSPACE));
+            bot.runs("restart member 10.0.1.2");
+
+            assertThat(bot.outcome().text()).startsWith("done: ").contains("The database is full");
         }
     }
 }

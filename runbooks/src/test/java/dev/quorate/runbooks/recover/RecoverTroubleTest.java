@@ -138,7 +138,7 @@ class RecoverTroubleTest {
             assertThat(bot.outcome().text()).contains("does not answer yet", "say `retry`.");
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Taken back after step 11: all that could be.");
+            assertThat(bot.outcomeAfter(told).text()).contains("Taken back after step 12: all that could be.");
             assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy");
         }
     }

@@ -99,7 +99,8 @@ final class InvariantChecker {
             case EtcdCall.TryWrite _ -> "TryWrite[";
             case EtcdCall.MoveLeader _ -> "MoveLeader[";
             case EtcdCall.Update _ -> "Update[";
-            case EtcdCall.DisarmCorrupt _ -> "DisarmCorrupt[";
+            case EtcdCall.DisarmAlarms _ -> "DisarmAlarms[";
+ case EtcdCall.DisarmCorrupt _ -> "DisarmCorrupt[";
             case EtcdCall.Save _ -> "Save[";
         };
         acts(call.toString(), kind, Optional.empty());

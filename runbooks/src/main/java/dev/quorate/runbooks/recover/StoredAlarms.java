@@ -1,0 +1,88 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The alarms in the databases of the members that go on. etcd raises them again at every start, even if they name a
+/// member that is gone, and refuses writes until they are cleared.
+record StoredAlarms(Ask ask, List<Survivor> goingOn) {
+    /// etcd's quota if none is set.
+    private static final long USUAL_QUOTA = 2L << 30;
+
+    boolean isEmpty() {
+        return alarms().isEmpty();
+    }
+
+    Step clear() {
+        return new Step(
+                "Clear the alarms that are stored in the data",
+                Risk.CHANGING,
+                ask.cluster().value(),
+                new Check.Anything(),
+                new Action.DisarmAlarms(),
+                new RecoveryCheck.NoOldAlarm(quota()),
+                new Undo.NotNeeded(),
+                120);
+    }
+
+    List<String> remarks() {
+        var remarks = new ArrayList<String>();
+        if (has(Alarm.Kind.NOSPACE)) {
+            remarks.add("the alarm NOSPACE is stored in the data, and I clear it. If the database is still at its quota of "
+                    + quota() + " bytes, the alarm stays: all members come back, and etcd refuses writes until you"
+                    + " free space as `health` says");
+        }
+        if (has(Alarm.Kind.CORRUPT)) {
+            remarks.add(
+                    goingOn.size() == 1 && mayMean(goingOn.getFirst())
+                            ? "WARNING: the alarm CORRUPT is stored in the data, and it may mean "
+                                    + goingOn.getFirst().place().address()
+                                    + " itself. I clear it, and all members get this data. If you trust a snapshot"
+                                    + " more, ask `restore cluster from SNAPSHOT`"
+                            : "the alarm CORRUPT is stored in the data. I clear it when no member with other data is left");
+        }
+        return remarks;
+    }
+
+    private boolean mayMean(Survivor one) {
+        return alarms().stream()
+                .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
+                .anyMatch(alarm ->
+                        alarm.member().isNobody() || alarm.member().equals(one.log().member()));
+    }
+
+    private boolean has(Alarm.Kind kind) {
+        return alarms().stream().anyMatch(alarm -> alarm.kind() == kind);
+    }
+
+    private List<Alarm> alarms() {
+        return goingOn.stream()
+                .flatMap(one -> one.place().host().facts().data().flatMap(HostView.DataDirectory::database).stream())
+                .flatMap(stored -> stored.alarms().stream())
+                .toList();
+    }
+
+    private long quota() {
+        return goingOn.stream().mapToLong(StoredAlarms::quota).min().orElse(USUAL_QUOTA);
+    }
+
+    /// Zero means the usual quota, and a negative number none.
+    private static long quota(Survivor one) {
+        return one.place()
+                .unit()
+                .setting("ETCD_QUOTA_BACKEND_BYTES")
+                .filter(text -> text.matches("-?[1-9]\\d{0,17}"))
+                .map(Long::parseLong)
+                .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes)
+                .orElse(USUAL_QUOTA);
+    }
+}
