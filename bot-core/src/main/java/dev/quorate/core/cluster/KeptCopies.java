@@ -11,10 +11,16 @@ public record KeptCopies(ClusterState seen) {
     /// Ends the name under which the data of a lone start is set aside when that start is undone.
     public static final String LONE = "-forced";
 
-    /// Returns the names of the directories that undone lone starts have left here.
-    public static List<String> ofLoneStarts(HostView.DataDirectory data) {
-        return data.entries().stream()
-                .filter(name -> name.startsWith("member.") && name.endsWith(LONE))
+    /// Begins each clause of `stranded`.
+    public static final String STRANDED = "writes that clients made during an aborted recovery may be only in ";
+
+    /// Returns a clause for each undone lone start whose data may hold acknowledged writes that are nowhere else.
+    public List<String> stranded() {
+        return seen.aside().stream()
+                .filter(AsideCopy::stranded)
+                .map(copy -> STRANDED + copy.path() + " on " + copy.host()
+                        + (copy.revision() == 0 ? " (I cannot read its revision)" : " (revision " + copy.revision() + ")")
+                        + "; I say so until that directory is moved away")
                 .toList();
     }
 

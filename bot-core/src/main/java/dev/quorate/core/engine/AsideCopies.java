@@ -17,18 +17,17 @@ record AsideCopies(HostPort hosts) {
     /// Only without a quorum: plans for a cluster that serves do not choose among copies.
     ClusterState in(ClusterState seen) throws InterruptedException {
         return seen.health() instanceof ClusterHealth.NoQuorum
-                ? seen.beside(BatchRunner.each(seen.hosts(), this::on).stream()
+                ? seen.beside(BatchRunner.each(seen.hosts(), host -> on(host, seen.aside())).stream()
                         .flatMap(List::stream)
                         .toList())
                 : seen;
     }
 
-    private List<AsideCopy> on(HostView host) {
+    private List<AsideCopy> on(HostView host, List<AsideCopy> known) {
         return KeptCopies.pathsOn(host).stream()
-                .flatMap(path -> hosts
-                        .readSetAside(host.address(), path, DEADLINE)
-                        .map(stored -> new AsideCopy(host.address(), path, stored.revision()))
-                        .stream())
+                .flatMap(path -> known.stream()
+.filter(copy -> copy.host().equals(host.address()) && copy.path().equals(path)).findFirst()
+.or(() -> hosts.readSetAside(host.address(), path, DEADLINE).map(stored -> new AsideCopy(host.address(), path, stored.revision()))).stream())
                 .toList();
     }
 }

@@ -191,7 +191,8 @@ final class Runner {
     /// Reports members that must not be started now: undoing steps may leave a majority that lacks data which another
     /// host has.
     private String lacking() throws InterruptedException {
-        return HaltedRunText.ofData(withData());
+        var seen = withData();
+return HaltedRunText.ofData(seen) + SetAsideText.stranded(seen);
     }
 
     private static boolean isIdle(Next next) {

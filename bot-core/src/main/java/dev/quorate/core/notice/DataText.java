@@ -36,8 +36,13 @@ final class DataText {
                 .filter(host -> clear.members().stream().anyMatch(member -> member.isAt(host)))
                 .forEach(host -> lines.add("  NEXT     " + host
                         + " holds data from before a restore and cannot rejoin: ask `replace member " + host + "`"));
-        return lines;
-    }
+        lines.addAll(stranded(seen));
+return lines;
+}
+
+private static List<String> stranded(ClusterState seen) {
+return new KeptCopies(seen).stranded().stream().map(clause -> "  DATA     " + clause).toList();
+}
 
     /// Describes how recent each copy is, as far as that is known, when there is no quorum.
     static List<String> withoutQuorum(ClusterState seen) {
@@ -47,9 +52,11 @@ final class DataText {
                     + " grows, so the cluster has a quorum and only I" + " cannot reach it");
         }
         var held = Copies.held(seen);
-        return held.isEmpty()
-                ? List.of()
-                : List.of("  data     " + held.stream().map(Copies.Held::words).collect(Collectors.joining(", ")));
+        var lines = new ArrayList<>(stranded(seen));
+if (!held.isEmpty()) {
+lines.addFirst("  data     " + held.stream().map(Copies.Held::words).collect(Collectors.joining(", ")));
+}
+return lines;
     }
 
     private static String lost(Copies copies, Sighting then) {

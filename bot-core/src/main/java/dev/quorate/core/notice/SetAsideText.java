@@ -1,5 +1,8 @@
 package dev.quorate.core.notice;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataExtent;
@@ -32,6 +35,20 @@ public final class SetAsideText {
         return undo instanceof Undo.By by
                 && by.actions().stream()
                         .anyMatch(action -> action.as(Action.PutBack.class).isPresent());
+    }
+
+    /// Returns a sentence with a leading space for each copy of an undone lone start that has writes of its own.
+    public static String stranded(ClusterState seen) {
+        return notes(new KeptCopies(seen).stranded().stream());
+    }
+
+    /// Like `stranded`, as the plan's card said it.
+    static String stranded(Plan plan) {
+        return notes(plan.remarks().stream().filter(remark -> remark.startsWith(KeptCopies.STRANDED)));
+    }
+
+    private static String notes(Stream<String> clauses) {
+        return clauses.map(clause -> " Note: " + clause + ".").collect(Collectors.joining());
     }
 
     /// Returns sentences for the final message, each with a leading space. Leaves out hosts that had no log, and data

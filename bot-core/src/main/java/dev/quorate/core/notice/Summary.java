@@ -36,6 +36,7 @@ public final class Summary {
         return progress.request().plan().title() + members(progress) + quorum + ". Approval to here: "
                 + seconds(Duration.between(progress.permitted(), now)) + " (" + String.join(", ", steps(entries))
                 + ")." + SetAsideText.of(progress.request().plan(), entries)
+                + SetAsideText.stranded(progress.request().plan())
                 + full(verified)
                 + endpoints(progress.request().plan())
                 + upgrade(progress.request().plan())

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -16,6 +17,7 @@ public final class HostWarnings {
 
     public static List<String> of(ClusterState seen) {
         var remarks = new ArrayList<>(DataGuards.remarks(seen));
+remarks.addAll(new KeptCopies(seen).stranded());
         if (seen.health() instanceof ClusterHealth.Clear health) {
             remarks.addAll(BesideDisk.in(seen, health).words());
         }

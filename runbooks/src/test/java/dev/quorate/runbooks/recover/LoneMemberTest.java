@@ -1,5 +1,7 @@
 package dev.quorate.runbooks.recover;
 
+import java.util.Optional;
+import dev.quorate.core.cluster.DatabaseEnd;
 import org.junit.jupiter.params.provider.EnumSource;
 import dev.quorate.core.cluster.Alarm;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -116,6 +118,27 @@ class LoneMemberTest {
             bot.runs("restart member 10.0.1.2");
 
             assertThat(bot.outcome().text()).startsWith("done: ").contains("The database is full");
+        }
+    }
+
+    /// The member took writes and died before the bot had seen it, so its copy was put back.
+    @Test
+    void writes_that_were_set_aside_are_counted_in_every_later_message() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            var counted = "-forced on 10.0.1.1 (revision 278)";
+            bot.interceptor.setAside = Optional.of(new DatabaseEnd(278, 290));
+            bot.interceptor.before("StartAlone", () -> bot.cluster.breakEtcd(1));
+            bot.runs(ASK);
+            bot.outcome();
+
+            assertThat(aborts(bot)).contains(counted).doesNotContain("everything");
+            assertThat(bot.answer("bob", "health")).contains(counted);
+            bot.cluster.repairEtcd(1);
+            assertThat(bot.answer("bob", "preview " + ASK + " because it is down")).contains(counted);
+            var told = bot.told();
+            bot.runs(ASK);
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains(counted);
+            assertThat(bot.answer("bob", "health")).contains(counted);
         }
     }
 }

@@ -119,7 +119,7 @@ class RecoverTroubleTest {
         bot.says("bob", "abort");
         assertThat(bot.outcomeAfter(told).text())
                 .contains("Given up; the copy from before the lone start is back")
-                .doesNotContain("everything");
+                .doesNotContain("everything", "may be only in");
         assertThat(bot.kinds())
                 .contains("Fence SetAside PutBack")
                 .containsOnlyOnce("RemoveDropIn")

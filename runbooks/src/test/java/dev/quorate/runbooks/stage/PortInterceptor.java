@@ -51,7 +51,10 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     /// The hosts whose client port the bot cannot reach. Their members go on as before.
     public final Set<String> hidden = ConcurrentHashMap.newKeySet();
 
-    /// What happens right before the files of a running member are read, each time.
+    /// What every directory that was set aside holds, if the test needs more than the simulation keeps.
+public volatile Optional<DatabaseEnd> setAside = Optional.empty();
+
+/// What happens right before the files of a running member are read, each time.
     public volatile Interference beforeReading = () -> {};
 
     public PortInterceptor(SimulatedCluster cluster) {
@@ -181,7 +184,7 @@ public final class PortInterceptor implements EtcdPort, HostPort {
 
     @Override
     public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
-        return cluster.readSetAside(host, directory, deadline);
+        return cluster.readSetAside(host, directory, deadline).map(found -> setAside.orElse(found));
     }
 
     @Override
