@@ -1,12 +1,11 @@
 package dev.quorate.etcd;
 
-import io.etcd.jetcd.api.AlarmMember;
-import java.util.function.Predicate;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /// Makes a call that changes the cluster, without retries, and returns its outcome.
 final class Calls {
@@ -56,7 +56,7 @@ final class Calls {
                 case EtcdCall.Update(var member, var peerUrl) -> update(member, peerUrl, session);
                 case EtcdCall.Promote(var member) -> promote(member, session);
                 case EtcdCall.DisarmCorrupt _ -> disarm(Dialect::isCorrupt, " CORRUPT", via, within);
- case EtcdCall.DisarmAlarms _ -> disarm(_ -> true, "", via, within);
+                case EtcdCall.DisarmAlarms _ -> disarm(_ -> true, "", via, within);
                 case EtcdCall.TryWrite _ -> tryWrite(session);
                 case EtcdCall.Save(var fileName) -> saver.save(fileName, session, via, within, transfer);
             };

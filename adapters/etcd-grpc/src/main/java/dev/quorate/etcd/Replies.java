@@ -151,7 +151,7 @@ final class Replies {
             case EtcdCall.TryWrite _ -> "A lease";
             case EtcdCall.Add(var peerUrl, _) -> "A member at " + peerUrl;
             case EtcdCall.DisarmAlarms _ -> "An alarm";
- case EtcdCall.DisarmCorrupt _ -> "The alarm CORRUPT";
+            case EtcdCall.DisarmCorrupt _ -> "The alarm CORRUPT";
             case EtcdCall.Save(var fileName) -> "A snapshot " + fileName;
         };
     }

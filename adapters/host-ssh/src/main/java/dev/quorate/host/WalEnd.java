@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote, long commit, Snapshot snapshot) {
     private static final WalEnd NOTHING = new WalEnd(false, 0, 0, 0, 0, 0, new Snapshot(0, 0));
     static final long METADATA = 1;
- static final long ENTRY = 2;
+    static final long ENTRY = 2;
     static final long STATE = 3;
     private static final long SNAPSHOT = 5;
 
@@ -45,7 +45,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
     static Reading read(InputStream log, List<WalFile> files, Consumer<WalTail> tail) throws IOException {
         var end = NOTHING;
         var checksum = 0;
- var removal = new OwnRemoval();
+        var removal = new OwnRemoval();
         for (var file : files) {
             var last = file.equals(files.getLast());
             var records = new WalRecords(log, file, last, checksum);
@@ -76,9 +76,9 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
                     return new ScanFailed("it has a record of the unknown type " + type);
                 }
                 case WalRecords.Whole whole -> {
- removal.note(whole);
- end = end.after(whole.type(), whole.data());
- }
+                    removal.note(whole);
+                    end = end.after(whole.type(), whole.data());
+                }
                 case WalRecords.End _ -> {
                     return new Scanned(end, false);
                 }

@@ -1,14 +1,14 @@
 package dev.quorate.host;
 
-import dev.quorate.core.database.ProtoFields;
 import dev.quorate.core.cluster.Fingerprint;
-import java.util.Optional;
-import java.util.List;
+import dev.quorate.core.database.ProtoFields;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 
 /// The end of a write-ahead log, and the record that commits all entries before it. The leader of a one-member cluster
 /// writes the same record to its own log. See docs/decisions/0010-commit-before-a-lone-start.md.

@@ -1,8 +1,7 @@
 package dev.quorate.host;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.net.http.HttpTimeoutException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,10 +76,14 @@ final class RealMember implements AutoCloseable {
     /// Adds a voter that never starts, so that nothing is committed any more. While this member still leads, asks for
     /// its own removal and then for a write. Both get into its log, and neither gets an answer.
     void leaveWithoutQuorum(String key) throws IOException, InterruptedException {
-        var own = post("/v3/maintenance/status", "{}").path("header").path("member_id").asText();
+        var own = post("/v3/maintenance/status", "{}")
+                .path("header")
+                .path("member_id")
+                .asText();
         post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + freePort() + "\"]}");
         unanswered("/v3/cluster/member/remove", "{\"ID\":\"" + own + "\"}");
-        unanswered("/v3/kv/put", "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\",\"value\":\"Bw==\"}");
+        unanswered(
+                "/v3/kv/put", "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\",\"value\":\"Bw==\"}");
     }
 
     private void unanswered(String path, String body) {

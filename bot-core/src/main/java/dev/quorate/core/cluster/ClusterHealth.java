@@ -85,9 +85,7 @@ public sealed interface ClusterHealth permits Picture {
                     leader,
                     term,
                     revision,
-                    alarms.stream()
-                            .filter(alarm -> alarm.kind() != kind)
-                            .toList(),
+                    alarms.stream().filter(alarm -> alarm.kind() != kind).toList(),
                     health,
                     agreeing);
         }

@@ -19,7 +19,9 @@ public record KeptCopies(ClusterState seen) {
         return seen.aside().stream()
                 .filter(AsideCopy::stranded)
                 .map(copy -> STRANDED + copy.path() + " on " + copy.host()
-                        + (copy.revision() == 0 ? " (I cannot read its revision)" : " (revision " + copy.revision() + ")")
+                        + (copy.revision() == 0
+                                ? " (I cannot read its revision)"
+                                : " (revision " + copy.revision() + ")")
                         + "; I say so until that directory is moved away")
                 .toList();
     }

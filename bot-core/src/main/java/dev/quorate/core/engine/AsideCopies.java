@@ -26,8 +26,12 @@ record AsideCopies(HostPort hosts) {
     private List<AsideCopy> on(HostView host, List<AsideCopy> known) {
         return KeptCopies.pathsOn(host).stream()
                 .flatMap(path -> known.stream()
-.filter(copy -> copy.host().equals(host.address()) && copy.path().equals(path)).findFirst()
-.or(() -> hosts.readSetAside(host.address(), path, DEADLINE).map(stored -> new AsideCopy(host.address(), path, stored.revision()))).stream())
+                        .filter(copy -> copy.host().equals(host.address())
+                                && copy.path().equals(path))
+                        .findFirst()
+                        .or(() -> hosts.readSetAside(host.address(), path, DEADLINE)
+                                .map(stored -> new AsideCopy(host.address(), path, stored.revision())))
+                        .stream())
                 .toList();
     }
 }

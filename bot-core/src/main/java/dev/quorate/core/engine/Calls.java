@@ -45,7 +45,7 @@ record Calls(EtcdCall call, Url via) {
             case Action.AddVoter(var url) -> Optional.of(new EtcdCall.Add(url, false));
             case Action.UpdatePeerUrl(var id, var url) -> Optional.of(new EtcdCall.Update(id, url));
             case Action.DisarmAlarms _ -> Optional.of(new EtcdCall.DisarmAlarms());
- case Action.DisarmCorrupt _ -> Optional.of(new EtcdCall.DisarmCorrupt());
+            case Action.DisarmCorrupt _ -> Optional.of(new EtcdCall.DisarmCorrupt());
             case Action.Promote(var url) -> id(url, health).map(EtcdCall.Promote::new);
             case Action.RemoveAdded(var url) -> id(url, health).map(EtcdCall.Remove::new);
         };

@@ -192,7 +192,7 @@ final class Runner {
     /// host has.
     private String lacking() throws InterruptedException {
         var seen = withData();
-return HaltedRunText.ofData(seen) + SetAsideText.stranded(seen);
+        return HaltedRunText.ofData(seen) + SetAsideText.stranded(seen);
     }
 
     private static boolean isIdle(Next next) {

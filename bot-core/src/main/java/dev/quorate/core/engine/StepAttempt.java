@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;

@@ -1,10 +1,7 @@
 package dev.quorate.core.engine;
 
-import java.util.stream.Stream;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -13,18 +10,21 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The order
 /// matters: files that are read after the cluster are ahead of it whenever a client writes.
 record StoredData(Engine.Watched cluster, Optional<Clock> clock) {
     private static final Duration READING = Duration.ofSeconds(10);
- private static final Duration DEADLINE = Duration.ofSeconds(2);
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
 
     /// A member reports its log index before its linearizable read, so only its second answer is sure to have all
     /// that was committed before the first.
@@ -44,23 +44,33 @@ record StoredData(Engine.Watched cluster, Optional<Clock> clock) {
         var read = new InUse(cluster.hosts()).in(new Logs(cluster.hosts()).in(seen));
         var hosts = read.hosts().stream().map(HostView::address).toList();
         var compared = compared(hosts, read);
-        return compared.beside(compared.hosts().stream().flatMap(host -> stranded(host, compared)).toList());
+        return compared.beside(compared.hosts().stream()
+                .flatMap(host -> stranded(host, compared))
+                .toList());
     }
 
     /// Reads what undone lone starts have left on this host, and keeps what may hold writes of its own.
     private Stream<AsideCopy> stranded(HostView host, ClusterState seen) {
         var own = host.seen().flatMap(HostView.Facts::data).flatMap(DataDirectory::database);
-        return KeptCopies.pathsOn(host).stream().filter(path -> path.endsWith(KeptCopies.LONE)).flatMap(path -> {
-            var stored = cluster.hosts().readSetAside(host.address(), path, READING);
-            return stored.filter(copy -> isKept(copy, own, seen)).isPresent()
-                    ? Stream.empty()
-                    : Stream.of(new AsideCopy(host.address(), path, stored.map(DatabaseEnd::revision).orElse(0L), true));
-        });
+        return KeptCopies.pathsOn(host).stream()
+                .filter(path -> path.endsWith(KeptCopies.LONE))
+                .flatMap(path -> {
+                    var stored = cluster.hosts().readSetAside(host.address(), path, READING);
+                    return stored.filter(copy -> isKept(copy, own, seen)).isPresent()
+                            ? Stream.empty()
+                            : Stream.of(new AsideCopy(
+                                    host.address(),
+                                    path,
+                                    stored.map(DatabaseEnd::revision).orElse(0L),
+                                    true));
+                });
     }
 
     private boolean isKept(DatabaseEnd copy, Optional<DatabaseEnd> own, ClusterState seen) {
         return copy.revision() <= 1
-                || own.filter(used -> used.revision() == copy.revision() && used.newest().equals(copy.newest())).isPresent()
+                || own.filter(used -> used.revision() == copy.revision()
+                                && used.newest().equals(copy.newest()))
+                        .isPresent()
                 || compared(copy, seen).shared() == Shared.YES;
     }
 

@@ -17,7 +17,9 @@ record Writes(EtcdPort etcd) {
     }
 
     private EndpointView tried(EndpointView view) {
-        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current current && !isFull(current)
+        return view instanceof EndpointView.Answered answered
+                        && answered.reading() instanceof EndpointView.Current current
+                        && !isFull(current)
                 ? switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
                     case Outcome.Done _ -> view;
                     case Outcome.Refused(var why) -> takesNone(answered, why);

@@ -37,12 +37,13 @@ final class DataText {
                 .forEach(host -> lines.add("  NEXT     " + host
                         + " holds data from before a restore and cannot rejoin: ask `replace member " + host + "`"));
         lines.addAll(stranded(seen));
-return lines;
-}
+        return lines;
+    }
 
-private static List<String> stranded(ClusterState seen) {
-return new KeptCopies(seen).stranded().stream().map(clause -> "  DATA     " + clause).toList();
-}
+    private static List<String> stranded(ClusterState seen) {
+        return new KeptCopies(seen)
+                .stranded().stream().map(clause -> "  DATA     " + clause).toList();
+    }
 
     /// Describes how recent each copy is, as far as that is known, when there is no quorum.
     static List<String> withoutQuorum(ClusterState seen) {
@@ -53,10 +54,10 @@ return new KeptCopies(seen).stranded().stream().map(clause -> "  DATA     " + cl
         }
         var held = Copies.held(seen);
         var lines = new ArrayList<>(stranded(seen));
-if (!held.isEmpty()) {
-lines.addFirst("  data     " + held.stream().map(Copies.Held::words).collect(Collectors.joining(", ")));
-}
-return lines;
+        if (!held.isEmpty()) {
+            lines.addFirst("  data     " + held.stream().map(Copies.Held::words).collect(Collectors.joining(", ")));
+        }
+        return lines;
     }
 
     private static String lost(Copies copies, Sighting then) {

@@ -4,6 +4,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.Progress;
 import java.util.Locale;
@@ -119,6 +121,11 @@ public final class HaltedRunText {
                     + " proven to be the same.";
         }
         var kept = kept(progress);
+        var running = startedForGood(progress);
+        if (kept.isEmpty() && !running.isEmpty() && !LoneMemberText.wasStarted(progress)) {
+            return "Given up. etcd stays started on " + running
+                    + ", with all that was written since; the rest was taken back.";
+        }
         if (kept.isEmpty() && LoneMemberText.wasStarted(progress)) {
             return "Given up; the copy from before the lone start is back, without anything that was written since.";
         }
@@ -126,6 +133,17 @@ public final class HaltedRunText {
                 ? "Given up; everything that was changed has been taken back."
                 : "Given up." + LoneMemberText.of(progress) + taken(progress) + " Not taken back: steps " + kept + "."
                         + passed(progress);
+    }
+
+    /// Lists the hosts of a joint start, which has no undo. Other plans start only what they have stopped or added.
+    private static String startedForGood(Progress progress) {
+        var plan = progress.request().plan();
+        return plan.steps().stream()
+                .limit(plan.makesItAnew() ? 0 : progress.verified())
+                .filter(step -> step.risk() == Risk.DISASTER && step.undo() instanceof Undo.NotNeeded)
+                .filter(step -> step.effects().starts().isPresent())
+                .map(Step::target)
+                .collect(Collectors.joining(", "));
     }
 
     private static String kept(Progress progress) {

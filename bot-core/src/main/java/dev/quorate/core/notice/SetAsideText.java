@@ -1,12 +1,10 @@
 package dev.quorate.core.notice;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Undo;
@@ -16,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Describes where a run has set data aside, and how recent that data is.
 public final class SetAsideText {

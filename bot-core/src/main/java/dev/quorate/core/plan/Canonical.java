@@ -66,7 +66,9 @@ final class Canonical {
             case RecoveryCheck.StartedWith started -> settings(started.settings());
             case Check.Anything _,
                     RecoveryCheck.DownWithMore _,
-                    RecoveryCheck.MayServe _, RecoveryCheck.NoOldAlarm _, RecoveryCheck.AllBack _,
+                    RecoveryCheck.MayServe _,
+                    RecoveryCheck.NoOldAlarm _,
+                    RecoveryCheck.AllBack _,
                     ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
                     DataCheck.HoldsMost _,

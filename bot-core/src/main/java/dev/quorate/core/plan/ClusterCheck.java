@@ -242,24 +242,22 @@ public sealed interface ClusterCheck extends Check {
         @Override
         public Verdict on(ClusterState seen) {
             return Looking.clearly(seen, this::on);
-}
+        }
 
-Verdict on(ClusterHealth.Clear health) {
-                var quorum = health.quorum();
-                if (quorum.voters() != voters || health.members().size() != voters) {
-                    return Verdict.not("the list has " + health.members());
-                }
-                if (quorum.healthy() < voters) {
-                    return Verdict.not(quorum.words());
-                }
-                if (!health.alarms().isEmpty()) {
-                    return Verdict.not("alarms are raised: " + health.alarms());
-                }
-                return health.revision() >= revision
-                        ? Verdict.holds(
-                                quorum.words() + ", revision " + health.revision() + ", leader " + health.leader())
-                        : Verdict.never("revision " + health.revision() + " is lower than " + revision + " was");
-
+        Verdict on(ClusterHealth.Clear health) {
+            var quorum = health.quorum();
+            if (quorum.voters() != voters || health.members().size() != voters) {
+                return Verdict.not("the list has " + health.members());
+            }
+            if (quorum.healthy() < voters) {
+                return Verdict.not(quorum.words());
+            }
+            if (!health.alarms().isEmpty()) {
+                return Verdict.not("alarms are raised: " + health.alarms());
+            }
+            return health.revision() >= revision
+                    ? Verdict.holds(quorum.words() + ", revision " + health.revision() + ", leader " + health.leader())
+                    : Verdict.never("revision " + health.revision() + " is lower than " + revision + " was");
         }
     }
 

@@ -244,7 +244,9 @@ public sealed interface DataCheck extends Check {
             return new ClusterCheck.StandsAlone(member).on(seen) instanceof Verdict.Not not
                     ? not
                     : Verdict.holds("member " + member + " is the only one, and "
- + (FreeingSpace.in(seen).isPresent() ? "its full database refuses writes" : "a write came through"));
+                            + (FreeingSpace.in(seen).isPresent()
+                                    ? "its full database refuses writes"
+                                    : "a write came through"));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -151,7 +151,8 @@ public sealed interface RecoveryCheck extends Check {
         }
     }
 
-    /// No alarm is left, except NOSPACE for a database that is at this quota, where the next write would raise it again.
+    /// No alarm is left, except NOSPACE for a database that is at this quota, where the next write would raise it
+    /// again.
     record NoOldAlarm(long quota) implements RecoveryCheck {
         /// etcd raises NOSPACE when a request would not fit, so a little before the quota is reached.
         private static final double FULL = 0.95;

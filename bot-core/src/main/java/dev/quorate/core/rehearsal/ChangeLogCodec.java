@@ -23,7 +23,7 @@ final class ChangeLogCodec {
             case EtcdCall.Update(var member, var url) ->
                 List.of(via.toString(), "Update", member.hex(), url.toString());
             case EtcdCall.DisarmAlarms _ -> List.of(via.toString(), "DisarmAlarms", "all");
- case EtcdCall.DisarmCorrupt _ -> List.of(via.toString(), "DisarmCorrupt", "all");
+            case EtcdCall.DisarmCorrupt _ -> List.of(via.toString(), "DisarmCorrupt", "all");
             case EtcdCall.Save(var file) -> List.of(via.toString(), "Save", file);
         };
     }
@@ -41,7 +41,7 @@ final class ChangeLogCodec {
             case "Promote" -> new EtcdCall.Promote(member(about));
             case "Update" -> new EtcdCall.Update(member(about), url(words.get(3)));
             case "DisarmAlarms" -> new EtcdCall.DisarmAlarms();
- case "DisarmCorrupt" -> new EtcdCall.DisarmCorrupt();
+            case "DisarmCorrupt" -> new EtcdCall.DisarmCorrupt();
             case "Save" -> new EtcdCall.Save(about);
             default -> throw new IllegalArgumentException("no call to etcd: " + words);
         };

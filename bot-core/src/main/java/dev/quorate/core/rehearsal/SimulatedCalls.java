@@ -23,7 +23,8 @@ record SimulatedCalls(SimulatedWorld world, Member via, Duration deadline) {
             case EtcdCall.Save _,
                     EtcdCall.MoveLeader _,
                     EtcdCall.Promote _,
-                    EtcdCall.DisarmCorrupt _, EtcdCall.DisarmAlarms _,
+                    EtcdCall.DisarmCorrupt _,
+                    EtcdCall.DisarmAlarms _,
                     EtcdCall.TryWrite _ -> true;
             case EtcdCall.Add(_, var learner) -> learner;
             case EtcdCall.Remove _, EtcdCall.Update _ -> false;

@@ -117,7 +117,7 @@ final class SimulatedEtcd {
             case EtcdCall.Add(var url, var learner) -> calls.add(url, learner);
             case EtcdCall.Update(var member, var url) -> calls.update(member, url);
             case EtcdCall.DisarmAlarms _ -> calls.disarmAll();
- case EtcdCall.DisarmCorrupt _ -> calls.disarm();
+            case EtcdCall.DisarmCorrupt _ -> calls.disarm();
             case EtcdCall.Promote(var member) -> calls.promote(member);
             case EtcdCall.TryWrite _ -> calls.tryWrite();
         };

@@ -133,7 +133,9 @@ public final class Drift {
     /// NOSPACE also returns after that step, as long as the database is full.
     private static boolean isDisarmed(Plan plan, int begun, Fingerprint.Difference difference) {
         var mayReturn = difference.key().endsWith("/" + Alarm.Kind.NOSPACE);
-        var steps = difference.is().isEmpty() ? plan.steps().subList(0, begun) : plan.steps().subList(mayReturn ? 0 : begun, plan.steps().size());
+        var steps = difference.is().isEmpty()
+                ? plan.steps().subList(0, begun)
+                : plan.steps().subList(mayReturn ? 0 : begun, plan.steps().size());
         return difference.kind().equals("alarm")
                 && steps.stream()
                         .flatMap(step -> step.effects().explains().stream())

@@ -19,7 +19,8 @@ final class ChangeLogCodecTest {
             new EtcdCall.Add(URL, false),
             new EtcdCall.Promote(new MemberId(3)),
             new EtcdCall.Update(new MemberId(4), URL),
-            new EtcdCall.DisarmCorrupt(), new EtcdCall.DisarmAlarms(),
+            new EtcdCall.DisarmCorrupt(),
+            new EtcdCall.DisarmAlarms(),
             new EtcdCall.TryWrite(),
             new EtcdCall.Save("lab.db"));
 

@@ -145,7 +145,7 @@ record JointStart(Ask ask, LostCluster cluster) {
                 .forEach(one -> remarks.add(
                         one.place().address() + " starts last, and only if the others have all that it holds"));
         remarks.addAll(cluster.furtherThan(survivors));
-remarks.addAll(new StoredAlarms(ask, survivors).remarks());
+        remarks.addAll(new StoredAlarms(ask, survivors).remarks());
         cluster.memberHosts().stream()
                 .filter(address -> survivors.stream()
                         .noneMatch(one -> one.place().address().equals(address)))

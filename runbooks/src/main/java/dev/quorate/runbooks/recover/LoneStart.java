@@ -231,7 +231,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         remarks.add("what only the others had is lost; " + discarded());
         remarks.addAll(cluster.furtherThan(List.of(chosen)));
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
-jointStartWarning().ifPresent(remarks::add);
+        jointStartWarning().ifPresent(remarks::add);
         panic().ifPresent(remarks::add);
         StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);
         cluster.unreached()

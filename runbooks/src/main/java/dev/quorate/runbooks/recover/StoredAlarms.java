@@ -37,9 +37,11 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
     List<String> remarks() {
         var remarks = new ArrayList<String>();
         if (has(Alarm.Kind.NOSPACE)) {
-            remarks.add("the alarm NOSPACE is stored in the data, and I clear it. If the database is still at its quota of "
-                    + quota() + " bytes, the alarm stays: all members come back, and etcd refuses writes until you"
-                    + " free space as `health` says");
+            remarks.add(
+                    "the alarm NOSPACE is stored in the data, and I clear it. If the database is still at its quota of "
+                            + quota()
+                            + " bytes, the alarm stays: all members come back, and etcd refuses writes until you"
+                            + " free space as `health` says");
         }
         if (has(Alarm.Kind.CORRUPT)) {
             remarks.add(
@@ -48,7 +50,8 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
                                     + goingOn.getFirst().place().address()
                                     + " itself. I clear it, and all members get this data. If you trust a snapshot"
                                     + " more, ask `restore cluster from SNAPSHOT`"
-                            : "the alarm CORRUPT is stored in the data. I clear it when no member with other data is left");
+                            : "the alarm CORRUPT is stored in the data. I clear it when no member with other data is"
+                                    + " left");
         }
         return remarks;
     }
@@ -56,8 +59,8 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
     private boolean mayMean(Survivor one) {
         return alarms().stream()
                 .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
-                .anyMatch(alarm ->
-                        alarm.member().isNobody() || alarm.member().equals(one.log().member()));
+                .anyMatch(alarm -> alarm.member().isNobody()
+                        || alarm.member().equals(one.log().member()));
     }
 
     private boolean has(Alarm.Kind kind) {

@@ -1,10 +1,10 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class HostWarnings {
 
     public static List<String> of(ClusterState seen) {
         var remarks = new ArrayList<>(DataGuards.remarks(seen));
-remarks.addAll(new KeptCopies(seen).stranded());
+        remarks.addAll(new KeptCopies(seen).stranded());
         if (seen.health() instanceof ClusterHealth.Clear health) {
             remarks.addAll(BesideDisk.in(seen, health).words());
         }

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -34,7 +34,6 @@ public final class VerifySteps {
             case 2 -> "Verify that both voters are healthy";
             default -> "Verify that all " + voters + " voters are healthy";
         };
-        
     }
 
     /// Returns the last step of every membership change: this many voters exist and hold the same data. Hashing a

@@ -1,9 +1,8 @@
 package dev.quorate.runbooks.recover;
 
-import java.util.List;
-import dev.quorate.core.cluster.Alarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.LogEnd;
@@ -16,6 +15,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -50,10 +50,13 @@ class FurthestCopyTest {
     @Test
     void the_card_names_the_alarms_in_the_data_that_goes_on() {
         var alarms = List.of(new Alarm(Scene.id(3), Alarm.Kind.NOSPACE), new Alarm(Scene.id(1), Alarm.Kind.CORRUPT));
-        var scene = allStoppedTwoEmpty().host(1, host -> host.database = host.database.map(stored -> stored.alarmed(alarms)));
+        var scene = allStoppedTwoEmpty()
+                .host(1, host -> host.database = host.database.map(stored -> stored.alarmed(alarms)));
 
         assertThat(String.join("\n", asking("10.0.1.1", scene).plan().remarks()))
-                .contains("the alarm NOSPACE is stored in the data", "CORRUPT is stored in the data, and it may mean 10.0.1.1");
+                .contains(
+                        "the alarm NOSPACE is stored in the data",
+                        "CORRUPT is stored in the data, and it may mean 10.0.1.1");
     }
 
     /// etcd saves the index in its database only together with a change.

@@ -1,15 +1,15 @@
 package dev.quorate.runbooks.recover;
 
-import java.util.Optional;
-import dev.quorate.core.cluster.DatabaseEnd;
-import org.junit.jupiter.params.provider.EnumSource;
-import dev.quorate.core.cluster.Alarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a recovery does with data when it does not go as planned.
@@ -107,7 +107,9 @@ class LoneMemberTest {
             bot.interceptor.before(before, () -> bot.cluster.raise(full));
             bot.runs(ASK);
 
-            assertThat(bot.outcome().text()).startsWith("done: ").contains("3 voters, 3 healthy", "The database is full");
+            assertThat(bot.outcome().text())
+                    .startsWith("done: ")
+                    .contains("3 voters, 3 healthy", "The database is full");
         }
     }
 
@@ -134,11 +136,25 @@ class LoneMemberTest {
             assertThat(aborts(bot)).contains(counted).doesNotContain("everything");
             assertThat(bot.answer("bob", "health")).contains(counted);
             bot.cluster.repairEtcd(1);
-            assertThat(bot.answer("bob", "preview " + ASK + " because it is down")).contains(counted);
+            assertThat(bot.answer("bob", "preview " + ASK + " because it is down"))
+                    .contains(counted);
             var told = bot.told();
             bot.runs(ASK);
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains(counted);
             assertThat(bot.answer("bob", "health")).contains(counted);
+        }
+    }
+
+    @Test
+    void an_abort_of_a_joint_start_says_who_stays_started() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            List.of(1, 2, 3).forEach(bot.cluster::kill);
+            bot.interceptor.beforeAct(2, () -> bot.stops("bob"));
+            bot.runs(ASK);
+            bot.outcome();
+
+            assertThat(aborts(bot)).contains("etcd stays started on 10.0.1.").doesNotContain("everything");
+            assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
         }
     }
 }

@@ -100,7 +100,7 @@ final class InvariantChecker {
             case EtcdCall.MoveLeader _ -> "MoveLeader[";
             case EtcdCall.Update _ -> "Update[";
             case EtcdCall.DisarmAlarms _ -> "DisarmAlarms[";
- case EtcdCall.DisarmCorrupt _ -> "DisarmCorrupt[";
+            case EtcdCall.DisarmCorrupt _ -> "DisarmCorrupt[";
             case EtcdCall.Save _ -> "Save[";
         };
         acts(call.toString(), kind, Optional.empty());

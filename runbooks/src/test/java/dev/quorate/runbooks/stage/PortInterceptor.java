@@ -52,9 +52,9 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     public final Set<String> hidden = ConcurrentHashMap.newKeySet();
 
     /// What every directory that was set aside holds, if the test needs more than the simulation keeps.
-public volatile Optional<DatabaseEnd> setAside = Optional.empty();
+    public volatile Optional<DatabaseEnd> setAside = Optional.empty();
 
-/// What happens right before the files of a running member are read, each time.
+    /// What happens right before the files of a running member are read, each time.
     public volatile Interference beforeReading = () -> {};
 
     public PortInterceptor(SimulatedCluster cluster) {
