@@ -15,7 +15,8 @@ record ContainerReading(Report report, UnitReading systemd) {
     /// The unit with its container, if it has one. Empty for a kubelet without a manifest that can be read.
     Optional<UnitFacts> around(UnitFacts unit) {
         return Container.isKubelet(unit.name())
-                ? Manifest.read(report.text("manifest")).map(pod -> ofPod(unit, pod))
+                ? Manifest.read(report.text("manifest"))
+                        .map(pod -> ofPod(unit, pod.with(new RivalManifests(report, pod).all())))
                 : Optional.of(ContainerRun.of(unit.expanded(unit.arguments()))
                         .map(run -> ofRun(unit, run))
                         .orElse(unit));

@@ -90,6 +90,10 @@ final class HostActions {
             case Action.CommitLog(_, var directory) -> notAData(directory, "member");
             case Action.WriteSettings(_, var path, var owner, _) -> notOurSettings(path, owner);
             case Action.RemoveSettings(_, var path) -> notOurSettings(path, "root");
+            case Action.MoveManifest(_, var from, var to) ->
+                ScriptArguments.isSetAside(from, to) || ScriptArguments.isSetAside(to, from)
+                        ? Optional.empty()
+                        : Optional.of("We only move a second manifest out of kubelet's folder and back");
             case Action.SendSnapshot sent -> notASnapshot(sent);
             case Action.RestoreData made -> notARestore(made);
             case Action.SetAside(_, var directory, var suffix) -> notAData(directory, suffix);
@@ -117,6 +121,7 @@ final class HostActions {
                         new Command.Text(content),
                         Optional.empty());
             case Action.RemoveSettings(_, var path) -> Command.of(Script.REMOVE_DROP_IN, path);
+            case Action.MoveManifest(_, var from, var to) -> Command.of(Script.MOVE_MANIFEST, from, to);
             case Action.SendSnapshot(_, var file, var sha256, var directory, var name) ->
                 new Command(
                         Script.RECEIVE_SNAPSHOT,
@@ -197,6 +202,7 @@ final class HostActions {
                     Action.RemoveDropIn _,
                     Action.WriteSettings _,
                     Action.RemoveSettings _,
+                    Action.MoveManifest _,
                     Action.Disable _,
                     Action.Enable _,
                     Action.CopyData _,

@@ -21,21 +21,47 @@ final class Manifest {
     private Manifest() {}
 
     static Optional<Container> read(String text) {
+        return tree(text)
+                .flatMap(root -> entries(root)
+                        .filter(one -> one.path("name").asText().equals("etcd"))
+                        .findFirst()
+                        .map(etcd -> pod(root, etcd)));
+    }
+
+    /// Returns the whole document, or empty if it was cut off or is neither YAML nor JSON.
+    static Optional<JsonNode> tree(String text) {
         try {
-            var root = YAML.readTree(text.getBytes(StandardCharsets.UTF_8).length < MOST_BYTES ? text : "");
-            for (var container : root.path("spec").path("containers")) {
-                if (container instanceof ObjectNode etcd
-                        && etcd.path("name").asText().equals("etcd")) {
-                    return Optional.of(pod(root, etcd));
-                }
-            }
-            return Optional.empty();
+            // JSON may be indented with tabs, which YAML forbids.
+            return text.getBytes(StandardCharsets.UTF_8).length < MOST_BYTES
+                    ? Optional.of(YAML.readTree(text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text))
+                    : Optional.empty();
         } catch (JsonProcessingException _) {
             return Optional.empty();
         }
     }
 
-    private static Container pod(JsonNode root, ObjectNode etcd) throws JsonProcessingException {
+    /// Returns all containers of the pod, whatever they are called.
+    static List<Container> containers(JsonNode root) {
+        return entries(root).map(one -> pod(root, one)).toList();
+    }
+
+    private static Stream<ObjectNode> entries(JsonNode root) {
+        return root.path("spec")
+                .path("containers")
+                .valueStream()
+                .filter(ObjectNode.class::isInstance)
+                .map(ObjectNode.class::cast);
+    }
+
+    private static String yaml(JsonNode root) {
+        try {
+            return YAML.writeValueAsString(root);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a tree that was read can be written", e);
+        }
+    }
+
+    private static Container pod(JsonNode root, ObjectNode etcd) {
         var command = Stream.of("command", "args")
                 .flatMap(key -> etcd.path(key).valueStream())
                 .map(JsonNode::asText)
@@ -50,14 +76,7 @@ final class Manifest {
         // A learner passes no probe, and would be killed in the middle of its transfer.
         var key = etcd.has("command") ? "command" : "args";
         etcd.remove(List.of("args", "startupProbe", "livenessProbe")).put(key, Container.COMMAND);
-        return new Container(
-                "kubelet",
-                etcd.path("image").asText(),
-                command,
-                variables,
-                mounts,
-                List.of(),
-                YAML.writeValueAsString(root));
+        return new Container("kubelet", etcd.path("image").asText(), command, variables, mounts, List.of(), yaml(root));
     }
 
     private static String hostPath(JsonNode root, JsonNode mount) {

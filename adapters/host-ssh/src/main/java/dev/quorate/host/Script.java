@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// All scripts that we run on a host, each in a file next to this class. Their text is constant; anything that varies
 /// between calls is passed as arguments or on stdin.
@@ -15,6 +16,7 @@ enum Script {
     RELOAD("reload", "unmask"),
     WRITE_DROP_IN("write-drop-in"),
     REMOVE_DROP_IN("remove-drop-in", "containers"),
+    MOVE_MANIFEST("move-manifest"),
     RENAME_DATA("rename-data"),
     COPY_DATA("copy-data", "on-data"),
     COMMIT_LOG("commit-log", "on-data"),
@@ -22,8 +24,8 @@ enum Script {
     WRITE_SETTINGS("write-settings"),
     ENABLE("enable", "containers"),
     RECEIVE_SNAPSHOT("receive-snapshot", "on-data"),
-    RESTORE_DATA("restore-data", "on-data"),
-    TRY("try", List.of("on-data")),
+    RESTORE_DATA("restore-data", "on-data", "restore-tool"),
+    TRY("try", List.of("on-data", "restore-tool")),
     LOG_END("log-end"),
     DATABASE_END("database-end"),
     READ_AHEAD("read-ahead"),
@@ -36,15 +38,11 @@ enum Script {
     private final String file;
     private final String text;
 
-    Script(String file) {
+    /// The scripts `before` run first, in the same shell.
+    Script(String file, String... before) {
         this.file = file;
-        this.text = read(file + ".sh");
-    }
-
-    /// The script `before` runs first, in the same shell.
-    Script(String file, String before) {
-        this.file = file;
-        this.text = read(before + ".sh") + read(file + ".sh");
+        this.text =
+                Stream.of(before).map(name -> read(name + ".sh")).collect(Collectors.joining()) + read(file + ".sh");
     }
 
     /// Each of `functions` becomes a shell function that the script may call, `on-data` as `on_data`.
@@ -72,6 +70,7 @@ enum Script {
                     RELOAD,
                     WRITE_DROP_IN,
                     REMOVE_DROP_IN,
+                    MOVE_MANIFEST,
                     RENAME_DATA,
                     COPY_DATA,
                     COMMIT_LOG,

@@ -1,5 +1,6 @@
 package dev.quorate.host;
 
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Repairs;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -61,6 +62,18 @@ final class ScriptArguments {
                         .anyMatch(start -> path.startsWith(start)
                                 && path.length() > start.length()
                                 && path.indexOf('/', start.length()) < 0);
+    }
+
+    /// Accepts a file in kubelet's folder other than etcd's manifest, and our name for it in the folder above.
+    static boolean isSetAside(String inside, String aside) {
+        var rival = new Container.Rival(inside, true);
+        var start = Container.ASIDE + "/" + rival.name() + ".quorate-";
+        return inside.equals(Container.MANIFESTS + "/" + rival.name())
+                && !inside.equals(Container.MANIFEST)
+                && !rival.name().startsWith(".")
+                && rival.canBeMoved()
+                && aside.startsWith(start)
+                && isSuffix(aside.substring(start.length()));
     }
 
     static boolean isUser(String text) {

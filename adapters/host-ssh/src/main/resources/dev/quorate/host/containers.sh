@@ -6,8 +6,10 @@ manifest=/etc/kubernetes/manifests/etcd.yaml parked=/etc/kubernetes/etcd.yaml
 pod_processes() {
   for comm in $(grep -lsx etcd /proc/[0-9]*/comm); do
     process=${comm%/comm}
-    grep -qsE '/[0-9a-f]{32}/containers/etcd/' "$process/mountinfo" || continue
     its=$(tr '\0' '\n' <"$process/cmdline" | sed -n 's/^--data-dir=//p')
+    # A copy of the manifest may have given the container another name.
+    if [ -n "$its" ]; then called='[^/]+'; else called=etcd; fi
+    grep -qsE "/[0-9a-f]{32}/containers/$called/" "$process/mountinfo" || continue
     [ -z "$its" ] || grep -qsE -e "--data-dir=$its([^A-Za-z0-9._/-]|\$)" "$manifest" "$parked" || continue
     echo "${process#/proc/}"
   done
@@ -18,6 +20,18 @@ pod_log() { ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null | head
 # Hints from a manifest, as look.sh takes them.
 pod_hints() { sed -n 's/^ *- --data-dir=/directory /p; s/^ *- --peer-cert-file=/certificate /p' "$1"; }
 
+# kubelet reads every file in its folder whose name begins with no dot. The caller decides which of them would start an etcd.
+other_manifests() {
+  for other in "${manifest%/*}"/*; do
+    [ -f "$other" ] && [ "$other" != "$manifest" ] || continue
+    # A link to the manifest shares its fate, and the file that the manifest links to is the manifest.
+    [ ! -L "$other" ] || [ "$(cd "${manifest%/*}" && realpath -ms -- "$(readlink -- "$other")")" != "$manifest" ] || continue
+    [ ! -L "$manifest" ] || [ -L "$other" ] || [ ! "$other" -ef "$manifest" ] || continue
+    grep -qsE 'data-dir|DATA_DIR|listen-peer|LISTEN_PEER|name[^a-z]+etcd([^-]|$)' -- "$other" || continue
+    say other-manifest-file "$other" other-manifest "$(head -c 65536 -- "$other" | tr -d '\000')"
+  done
+}
+
 # Tells of the pod what systemd tells of a unit. Sets `found`.
 describe_pod() { # PROPERTIES-OF-KUBELET
   file=$manifest
@@ -26,6 +40,7 @@ describe_pod() { # PROPERTIES-OF-KUBELET
   # A drop-in of ours mounts another manifest over it at kubelet's next start.
   ours=$(printf '%s\n' "$1" | sed -n 's/.*"\(\/run\/quorate\(-settings\)\?\/zz-quorate-[A-Za-z0-9]*\.yaml\)".*/\1/p')
   say manifest "$(head -c 65536 -- "${ours:-$file}" | tr -d '\000')"
+  other_manifests
   for pid in $(pod_processes); do say pod-process "$pid $(ps -o etimes= -p "$pid" | tr -d ' ')"; done
   ! command -v ctr >/dev/null || say ctr yes
   found=$(pod_hints "$file")

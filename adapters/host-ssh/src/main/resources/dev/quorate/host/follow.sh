@@ -2,7 +2,7 @@
 # still has it; without one from FROM on,
 # in microseconds; without that from AGE microseconds before NOW on, which is in nanoseconds. The first line says from when. Ends when stdin does, also when the connection breaks:
 # closing a channel alone would leave the reader running for ever.
-PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
+PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
 unit=$2 cursor=$3 container=${6:-}

@@ -5,7 +5,7 @@
 # PORT is where this cluster's clients come in; a host may run the etcd of another one too.
 # Prints pairs of NUL-ended texts, a key and its value: no byte of a value can pass for a key.
 # Each process costs a millisecond or two of everybody's patience, so the shell does itself what it can.
-PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
+PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
 newline='

@@ -2,7 +2,7 @@
 # it `as_owner COMMAND...`. The directory, or the way there, is mostly in the hands of the user that etcd runs as, and
 # whoever has broken into etcd could lay a link where root is about to write. So root writes only where nobody else can,
 # and elsewhere that user does. Exit 3: nothing was changed.
-PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
+PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
 umask 077

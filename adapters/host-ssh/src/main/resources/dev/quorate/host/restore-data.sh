@@ -4,8 +4,6 @@
 directory=$1 snapshot=$1/$2 program=$3 owner=$4 name=$5 list=$6 token=$7 url=$8 bump=$9
 shift 9
 ids=$1
-# Where etcd runs as root its data is root's, whoever has the directory.
-[ "$owner" != root ] || [ -z "$keeper" ] || has_process "$keeper" || as_owner() { "$@"; }
 member=$directory/member part=$directory/.restored-$token
 half() { echo "$1" >&2; exit 4; }
 is_ours() {
@@ -13,21 +11,11 @@ is_ours() {
     case $(head -c 256 -- "$log" | od -An -v -tx1 | tr -d ' \n') in *"$ids"*) return 0 ;; *) return 1 ;; esac
   done
 }
-# PROGRAM is on the host, or is ENGINE:IMAGE#TOOL. Such a container sees the data directory and no network.
-run() {
-  image=${program#*:} user=$(as_owner id -u):$(as_owner id -g)
-  case $program in
-    ctr:*) ctr -n k8s.io run --rm --cpu-shares 0 --user "$user" --mount "type=bind,src=$directory,dst=$directory,options=rbind:rw" \
-      "${image%#*}" "$token-$$" "${image#*#}" "$@" </dev/null ;;
-    docker:* | podman:*) "${program%%:*}" run --rm --pull=never --network=none --user="$user" --security-opt=label=disable \
-      --volume="$directory:$directory" --entrypoint="${image#*#}" "${image%#*}" "$@" ;;
-    *) as_owner env -i PATH="$PATH" ETCDCTL_API=3 "$program" "$@" ;;
-  esac
-}
 give() { as_owner chown -- "$owner:" "$directory" || half "$member is restored, but $directory could not be given to $owner"; }
 
 id -- "$owner" >/dev/null 2>&1 || no "there is no user $owner"
 [ -d "$directory" ] || no "$directory does not exist"
+use_tool "$directory" "$program" "$owner"
 # Another of ours may still be at work here, even one for the same whose connection broke: what it makes is waited for.
 exec 9< "$directory"
 flock 9 || no "$directory could not be locked"
@@ -38,7 +26,6 @@ if [ -e "$member" ] || [ -L "$member" ]; then
   exit 0
 fi
 [ -f "$snapshot" ] || no "$snapshot does not exist"
-command -v "${program%%:*}" >/dev/null || no "there is no $program on this host"
 
 trap 'as_owner rm -rf -- "$part"' EXIT
 trap 'exit 3' HUP INT TERM
@@ -46,7 +33,7 @@ as_owner rm -rf -- "$part"
 set -- snapshot restore "$snapshot" --name "$name" --initial-cluster "$list" --initial-cluster-token "$token" \
   --initial-advertise-peer-urls "$url" --data-dir "$part"
 [ "$bump" = 0 ] || set -- "$@" --bump-revision "$bump" --mark-compacted
-said=$(run "$@" 2>&1 9<&-) || no "$program could not restore: $(printf '%s\n' "$said" | grep . | tail -n 1)"
+said=$(tool "$@" 2>&1 9<&-) || no "$program could not restore: $(printf '%s\n' "$said" | grep . | tail -n 1)"
 is_ours "$part/member/wal" || no "$program made another member than was planned; nothing of it was kept"
 # What is around it stays root's where root works: nobody comes near it before it has its name.
 as_owner chmod 0700 -- "$part/member" && as_owner chown -R -- "$owner:" "$part/member" ||

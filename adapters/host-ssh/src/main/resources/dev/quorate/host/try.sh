@@ -1,7 +1,7 @@
 # try.sh [KIND A B C]...: tries what the steps of a plan need, and writes nothing. Prints a line for each group of four
 # words, in any order: its number, a status and a clause. Status 0: met; 3: not met; 5: cannot be tried; 6: a connection
-# was reset. `on_data DIRECTORY` is on-data.sh.
-PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
+# was reset. `on_data DIRECTORY` is on-data.sh, and `restore_tool` is restore-tool.sh.
+PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
 cd /
@@ -79,9 +79,11 @@ try_readable() { # UNIT PATH USER
 
 try_restore_tool() { # DIRECTORY PROGRAM OWNER
   on_data "$1" >/dev/null
-  command -v "${2%%:*}" >/dev/null || no "there is no ${2%%:*}"
-  case $2 in *:*) return 0 ;; esac
-  said=$(as_owner env -i PATH="$PATH" ETCDCTL_API=3 "$2" version 2>&1) || no "$2 does not run: $said"
+  restore_tool
+  use_tool "$1" "$2" "$3"
+  # The etcdctl of 3.6 runs well, and restores nothing.
+  said=$(tool snapshot restore --help 2>&1) || no "$2 does not run: $(printf '%s\n' "$said" | grep . | tail -n 1)"
+  case $said in *--initial-cluster-token*) ;; *) no "$2 has no command that restores a snapshot" ;; esac
 }
 
 try_backup_tool() { command -v etcdctl >/dev/null || no "there is no etcdctl"; }

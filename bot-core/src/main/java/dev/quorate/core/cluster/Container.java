@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 /// - `mounts`: maps a container path to its host path, which is empty if unknown
 /// - `unread`: environment files that could not be read
 /// - `template`: a pod's manifest without the probes that kill it, and with a quoted `COMMAND` as its command
+/// - `rivals`: the other files in kubelet's folder that would start an etcd in the place of this pod
 public record Container(
         String engine,
         String image,
@@ -21,12 +22,17 @@ public record Container(
         SortedMap<String, String> environment,
         SortedMap<String, String> mounts,
         List<String> unread,
-        String template) {
+        String template,
+        List<Rival> rivals) {
     public static final String KUBELET = "kubelet.service";
-    public static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
+    public static final String MANIFESTS = "/etc/kubernetes/manifests";
+    public static final String MANIFEST = MANIFESTS + "/etcd.yaml";
+
+    /// The folder above kubelet's, where nothing starts a manifest.
+    public static final String ASIDE = "/etc/kubernetes";
 
     /// Where the manifest is kept while the pod must not start.
-    public static final String PARKED = "/etc/kubernetes/etcd.yaml";
+    public static final String PARKED = ASIDE + "/etcd.yaml";
 
     public static final String COMMAND = "QUORATE_COMMAND";
 
@@ -40,6 +46,38 @@ public record Container(
         environment = new TreeMap<>(environment);
         mounts = new TreeMap<>(mounts);
         unread = List.copyOf(unread);
+        rivals = List.copyOf(rivals);
+    }
+
+    /// Creates a container without rivals.
+    public Container(
+            String engine,
+            String image,
+            List<String> command,
+            SortedMap<String, String> environment,
+            SortedMap<String, String> mounts,
+            List<String> unread,
+            String template) {
+        this(engine, image, command, environment, mounts, unread, template, List.of());
+    }
+
+    /// A manifest of the same pod, or of another etcd on its data or ports. kubelet reads every file whose name begins
+    /// with no dot, and of two for one pod either may win.
+    ///
+    /// - `sameData`: whether it names the data directory that the pod's own manifest names
+    public record Rival(String path, boolean sameData) {
+        public String name() {
+            return path.substring(path.lastIndexOf('/') + 1);
+        }
+
+        /// Whether a step can name it: its name is text, and leaves room for a suffix.
+        public boolean canBeMoved() {
+            return name().matches("[^\\p{C}\\x{fffd}]{1,200}");
+        }
+    }
+
+    public Container with(List<Rival> found) {
+        return new Container(engine, image, command, environment, mounts, unread, template, found);
     }
 
     /// kubelet is the unit of a static pod: it is what a plan stops, masks and starts.

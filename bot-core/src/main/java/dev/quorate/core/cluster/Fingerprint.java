@@ -13,8 +13,9 @@ import java.util.TreeSet;
 /// The part of a state that a plan depends on, as sorted facts `key -> value`, and their SHA-256.
 ///
 /// Keys: `cluster`, `leader`, `member/ID`, `health/ID`, `version/ID`, `alarm/ID/KIND`, `boot/ADDRESS`,
-/// `machine/ADDRESS`, `unit/ADDRESS` (settings and drop-ins), `run/ADDRESS` (up or not up), `data/ADDRESS`. Values
-/// that change on a healthy cluster anyway (indexes, terms, sizes, names, clocks) are left out.
+/// `machine/ADDRESS`, `unit/ADDRESS` (settings and drop-ins), `run/ADDRESS` (up or not up), `data/ADDRESS`,
+/// `manifest/ADDRESS/PATH` (a rival of a pod's manifest).
+/// Values that change on a healthy cluster anyway (indexes, terms, sizes, names, clocks) are left out.
 public record Fingerprint(SortedMap<String, String> facts) {
     public Fingerprint {
         facts = new TreeMap<>(facts);
@@ -26,6 +27,8 @@ public record Fingerprint(SortedMap<String, String> facts) {
     /// The `machine` fact of a host that could not be inspected. It omits the reason, which can change while the host
     /// stays dead.
     public static final String NOT_REACHED = "not reached";
+
+    private static final String RIVAL = "a second manifest of etcd; move it out of that folder";
 
     /// One fact that differs between two looks. An empty text means that the fact was absent.
     public record Difference(String key, String was, String is) {
@@ -123,6 +126,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
                         facts.put(
                                 "unit/" + at, unit.name() + " " + settings(unit).substring(0, 16));
                         facts.put("run/" + at, runs(unit, unit.container().isPresent() && serves(state, host)));
+                        unit.rivals().forEach(rival -> facts.put("manifest/" + at + rival.path(), RIVAL));
                     }
                     case HostView.Foreign(var name) -> facts.put("unit/" + at, "run by " + name);
                     case HostView.Nobody _ -> facts.put("unit/" + at, "nobody");
@@ -152,11 +156,18 @@ public record Fingerprint(SortedMap<String, String> facts) {
                         text.append('\n').append(key).append('=').append(value));
         unit.environmentFiles().forEach(file -> text.append('\n').append(file));
         unit.arguments().forEach(argument -> text.append('\n').append(argument));
-        unit.container().ifPresent(container -> text.append('\n').append(container));
+        unit.container().ifPresent(container -> text.append('\n').append(settings(container)));
         unit.configFile()
                 .ifPresent(file ->
                         text.append('\n').append(file.path()).append('\n').append(file.text()));
         return sha256(text.toString());
+    }
+
+    /// Stored runs are compared with the hash of this text, so it must not change.
+    private static String settings(Container container) {
+        return "Container[engine=" + container.engine() + ", image=" + container.image() + ", command="
+                + container.command() + ", environment=" + container.environment() + ", mounts=" + container.mounts()
+                + ", unread=" + container.unread() + ", template=" + container.template() + "]";
     }
 
     /// A container counts as starting during its first seconds, although its member may already be serving.

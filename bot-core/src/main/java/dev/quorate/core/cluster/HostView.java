@@ -104,6 +104,22 @@ public sealed interface HostView {
                     .findFirst();
         }
 
+        public Facts without(List<String> failingTools) {
+            return new Facts(
+                    machineId,
+                    bootId,
+                    hostName,
+                    skew,
+                    owner,
+                    data,
+                    freeBytes,
+                    memberBytes,
+                    etcdVersion,
+                    tools.stream().filter(tool -> !failingTools.contains(tool)).toList(),
+                    symptoms,
+                    toolVersions);
+        }
+
         public Facts with(Symptoms other) {
             return new Facts(
                     machineId,
@@ -330,6 +346,10 @@ public sealed interface HostView {
 
         public boolean isPod() {
             return Container.isKubelet(name);
+        }
+
+        public List<Container.Rival> rivals() {
+            return container.map(Container::rivals).orElse(List.of());
         }
 
         /// Returns the shell command that stops etcd and its restarts.

@@ -122,17 +122,16 @@ final class Asks {
         if (another.isPresent()) {
             return another.get();
         }
+        var ask = new Ask(
+                wanted.runbook(),
+                queue.name(),
+                new TypedNames(queue.cluster().names(), seen).in(wanted.slots()),
+                wanted.reason(),
+                asker);
+        var hashed = new Hashes(queue.cluster(), parts.clock())
+                .before(runbook, new AsideCopies(queue.cluster().hosts()).in(remembered));
         var planned = AnotherCluster.unlessForAnother(
-                runbook.plan(
-                        new Ask(
-                                wanted.runbook(),
-                                queue.name(),
-                                new TypedNames(queue.cluster().names(), seen).in(wanted.slots()),
-                                wanted.reason(),
-                                asker),
-                        new Hashes(queue.cluster(), parts.clock())
-                                .before(runbook, new AsideCopies(queue.cluster().hosts()).in(remembered))),
-                remembered);
+                new RestoreTools(queue.cluster().hosts()).plan(look -> runbook.plan(ask, look), hashed), remembered);
         var tried = planned instanceof Plan plan
                 ? new Trials(queue.cluster().etcd(), queue.cluster().hosts())
                         .of(plan, 1, seen)

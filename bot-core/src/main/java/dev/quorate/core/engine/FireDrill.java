@@ -113,7 +113,11 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
     }
 
     private List<Case> tried(Engine.Watched cluster, List<Supposed> all) throws InterruptedException {
-        var planned = all.stream().map(this::planned).toList();
+        var tools = new RestoreTools(cluster.hosts());
+        var planned = new ArrayList<Planned>();
+        for (var one : all) {
+            planned.add(tools.plan(look -> planned(new Supposed(one.repair(), one.member(), look)), one.look()));
+        }
         var trials = new ArrayList<Trial>();
         for (var at = 0; at < all.size(); at++) {
             if (planned.get(at) instanceof Plan plan) {

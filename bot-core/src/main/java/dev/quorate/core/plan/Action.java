@@ -212,7 +212,7 @@ public sealed interface Action {
         }
     }
 
-    /// Atomically write our settings file in /run/quorate, which a drop-in names, with mode 0600 for `owner`.
+    /// Atomically write our settings file in /run, which a drop-in names, with mode 0600 for `owner`.
     record WriteSettings(Address host, String path, String owner, String content) implements OnHost {
         @Override
         public Effects effects() {
@@ -228,6 +228,18 @@ public sealed interface Action {
         @Override
         public Effects effects() {
             return Effects.ofFiles(host, Pace.PROMPT);
+        }
+    }
+
+    /// Move a rival of etcd's manifest out of kubelet's folder, or back into it. Nothing is replaced.
+    record MoveManifest(Address host, String from, String to) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(
+                    host,
+                    Pace.PROMPT,
+                    new Probe.Directory(host, Effects.folderOf(from)),
+                    new Probe.Directory(host, Effects.folderOf(to)));
         }
     }
 

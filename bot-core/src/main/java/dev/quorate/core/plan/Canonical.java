@@ -82,6 +82,7 @@ final class Canonical {
                     HostCheck.Cleared _,
                     ClusterCheck.Absent _,
                     HostCheck.Enabled _,
+                    HostCheck.RivalManifest _,
                     HostCheck.DataEntry _,
                     ClusterCheck.StandsAlone _,
                     DataCheck.WritesAlone _,

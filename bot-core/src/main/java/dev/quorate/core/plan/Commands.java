@@ -69,6 +69,7 @@ public final class Commands {
             case HostCheck.NoData(var host, var directory) -> List.of(sudo(host, "ls -A " + directory));
             case HostCheck.NothingAside(var host, var directory, _) -> List.of(sudo(host, "ls -A " + directory));
             case HostCheck.DropInOnDisk(var host, var path, _) -> List.of("ssh " + host + " sha256sum " + path);
+            case HostCheck.RivalManifest(var host, _, _) -> List.of(sudo(host, "ls " + Container.MANIFESTS));
             case HostCheck.DropInGone(var host, var path) -> List.of("ssh " + host + " test ! -e " + path);
             case HostCheck.Computed(var host, var unit, _, _, _, _) -> computed(host, unit);
             case ClusterCheck.Answers(var host, _, _) ->
@@ -148,6 +149,8 @@ public final class Commands {
             case Action.WriteSettings(_, var path, var owner, var content) ->
                 List.of(sudo(at, "install -D -m 0600 -o " + owner + " /dev/stdin " + path) + " <<'END'\n"
                         + ShownSettings.of(content) + "END");
+            case Action.MoveManifest(_, var from, var to) ->
+                List.of(sudo(at, "mv -nT " + forTwoShells(from) + " " + forTwoShells(to)));
             case Action.RemoveSettings(_, var path) -> List.of(sudo(at, "rm -f " + path));
             case Action.Disable(_, var unit) -> List.of(sudo(at, "systemctl disable " + unit));
             case Action.Enable(_, var unit) -> List.of(sudo(at, "systemctl enable " + unit));
@@ -193,6 +196,11 @@ public final class Commands {
             commands.add(Container.END_POD);
         }
         return commands.stream().map(command -> sudo(at, command)).toList();
+    }
+
+    /// Escapes what the local shell, or the one behind ssh, would interpret.
+    private static String forTwoShells(String path) {
+        return path.replaceAll("[\\p{Punct} &&[^/._+:@-]]", "\\\\\\\\\\\\$0");
     }
 
     private static String sudo(Address at, String command) {

@@ -275,6 +275,24 @@ public sealed interface HostCheck extends Check {
         }
     }
 
+    /// Whether this rival of etcd's manifest is in kubelet's folder.
+    record RivalManifest(Address host, String path, boolean present) implements HostCheck {
+        @Override
+        public String words() {
+            return "kubelet on " + host + (present ? " finds " : " does not find ") + path;
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.atUnit(seen, host, unit -> {
+                var found =
+                        unit.rivals().stream().anyMatch(rival -> rival.path().equals(path));
+                var words = path + (found ? " is there" : " is not there");
+                return found == present ? Verdict.holds(words) : Verdict.not(words);
+            });
+        }
+    }
+
     /// The data directory has an entry of this name. Our entries get their final name only once they are complete.
     record DataEntry(Address host, String dataDirectory, String name) implements HostCheck {
         @Override

@@ -42,6 +42,10 @@ public record Plan(
         return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, all, steps);
     }
 
+    public Plan with(List<Step> other) {
+        return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, remarks, other);
+    }
+
     /// What is known of the host that the step works on; empty for a step on the cluster.
     public Optional<HostFocus> focusOf(Step step) {
         return step.effects()

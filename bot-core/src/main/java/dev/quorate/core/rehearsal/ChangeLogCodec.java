@@ -64,6 +64,7 @@ final class ChangeLogCodec {
                 List.of(kind, host, start.unit(), start.peerUrl().toString());
             case Action.WriteSettings(_, var path, var owner, var content) ->
                 List.of(kind, host, path, owner, content);
+            case Action.MoveManifest(_, var from, var to) -> List.of(kind, host, from, to);
             case Action.RemoveSettings(_, var path) -> List.of(kind, host, path);
             case Action.Disable(_, var unit) -> List.of(kind, host, unit);
             case Action.Enable(_, var unit) -> List.of(kind, host, unit);
@@ -104,6 +105,7 @@ final class ChangeLogCodec {
             case "Start" -> new Action.Start(host, unit, url(words.get(3)));
             case "StartAlone" -> new Action.StartAlone(host, unit, url(words.get(3)));
             case "WriteSettings" -> new Action.WriteSettings(host, words.get(2), words.get(3), words.get(4));
+            case "MoveManifest" -> new Action.MoveManifest(host, words.get(2), words.get(3));
             case "RemoveSettings" -> new Action.RemoveSettings(host, words.get(2));
             case "Disable" -> new Action.Disable(host, unit);
             case "Enable" -> new Action.Enable(host, unit);

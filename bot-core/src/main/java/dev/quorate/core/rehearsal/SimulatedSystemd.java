@@ -45,6 +45,7 @@ final class SimulatedSystemd {
                 host.settingsFiles.remove(path);
                 yield done();
             }
+            case Action.MoveManifest _ -> refused(host, "there is no kubelet");
             case Action.Disable _ -> enable(host, false);
             case Action.Enable _ -> enable(host, true);
             case Action.CopyData(_, _, var suffix) -> copy(host, suffix);

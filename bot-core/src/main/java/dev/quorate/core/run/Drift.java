@@ -87,6 +87,7 @@ public final class Drift {
                 .filter(difference -> !isStartedByBoot(plan, now, difference))
                 .filter(difference -> !isDisarmed(plan, begun, difference))
                 .filter(difference -> !isPromoted(plan, begun, difference))
+                .filter(difference -> !isHarmlessManifest(plan, difference))
                 .toList();
     }
 
@@ -141,6 +142,14 @@ public final class Drift {
                         .flatMap(step -> step.effects().explains().stream())
                         .anyMatch(fact -> fact instanceof Fact.Alarms(var kind)
                                 && difference.key().endsWith("/" + kind));
+    }
+
+    /// A rival of etcd's manifest matters only if it appears, on a host that the plan works on.
+    private static boolean isHarmlessManifest(Plan plan, Fingerprint.Difference difference) {
+        return difference.kind().equals("manifest")
+                && (difference.is().isEmpty()
+                        || plan.focus().stream()
+                                .noneMatch(host -> difference.subject().startsWith(host.address() + "/")));
     }
 
     /// Whether a learner that existed before this plan was promoted by it and is otherwise unchanged.

@@ -251,6 +251,7 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
             case Action.Starts _, Action.UnmaskAndStart _ -> Leaves.PROCESS;
             case Action.RemoveDropIn _,
                     Action.RemoveSettings _,
+                    Action.MoveManifest _,
                     Action.Reload _,
                     Action.Disable _,
                     Action.Enable _,

@@ -489,6 +489,8 @@ class CheckTest {
                         host(host -> host.enablement = "disabled"),
                         "not",
                         "is disabled"),
+                row("no rival", new HostCheck.RivalManifest(HOST, "/a", false), host(host -> {}), "holds", "not there"),
+                row("rival lost", new HostCheck.RivalManifest(HOST, "/a", true), host(host -> {}), "not", "not there"),
                 row("runs", new HostCheck.Runs(HOST, UNIT), host(host -> {}), "holds", "runs as process 1001"),
                 row("does not run", new HostCheck.Runs(HOST, UNIT), host(SceneHost::fenced), "not", "inactive"),
                 row("entry there", new HostCheck.DataEntry(HOST, DATA, "member"), host(host -> {}), "holds", "member"),

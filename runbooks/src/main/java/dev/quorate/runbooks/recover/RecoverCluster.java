@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.Leftovers;
+import dev.quorate.runbooks.steps.ManifestCopies;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +42,10 @@ public final class RecoverCluster implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
+        return ManifestCopies.on(seen, byHealth(ask, seen));
+    }
+
+    private static Planned byHealth(Ask ask, ClusterState seen) {
         var refusals = new Refusals("I did not plan to recover " + ask.cluster() + ".");
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);

@@ -14,6 +14,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.steps.ByHand;
+import dev.quorate.runbooks.steps.ManifestCopies;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,10 @@ public final class RestoreCluster implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
+        return ManifestCopies.on(seen, byHealth(ask, seen));
+    }
+
+    private static Planned byHealth(Ask ask, ClusterState seen) {
         var refusals = new Refusals("I did not plan to restore " + ask.cluster() + ".");
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);

@@ -32,7 +32,7 @@ public final class Plans {
                 var now = new PlanContext(ask, seen, health);
                 yield unplannable(now)
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> VersionHazards.on(now, plan.apply(now)));
+                        .orElseGet(() -> ManifestCopies.on(seen, VersionHazards.on(now, plan.apply(now))));
             }
         };
     }

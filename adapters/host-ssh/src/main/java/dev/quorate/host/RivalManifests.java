@@ -1,0 +1,95 @@
+package dev.quorate.host;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.Container;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Finds in a report the files in kubelet's folder that would start an etcd in the place of `pod`. Another etcd with
+/// its own name, data and ports, as for Kubernetes' events, is no rival.
+record RivalManifests(Report report, Container pod) {
+    private static final Pattern LISTENER = Pattern.compile("\\w+://(.+):(\\d+)/?");
+    private static final List<String> EVERY_ADDRESS = List.of("0.0.0.0", "[::]");
+
+    List<Container.Rival> all() {
+        return report.values("other-manifest-file").stream()
+                .filter(path -> path.startsWith(Container.MANIFESTS + "/"))
+                .flatMap(path -> report
+                        .section("other-manifest-file", path)
+                        .flatMap(file -> rival(path, file.text("other-manifest")))
+                        .stream())
+                .toList();
+    }
+
+    private Optional<Container.Rival> rival(String path, String text) {
+        var root = Manifest.tree(text);
+        if (root.isEmpty()) {
+            // kubelet may read what we cannot.
+            return setting(pod, "data-dir")
+                    .filter(data -> Pattern.compile("data-dir=" + Pattern.quote(data) + "(?![\\w./-])")
+                            .matcher(text)
+                            .find())
+                    .map(_ -> new Container.Rival(path, true));
+        }
+        var containers = Manifest.containers(root.get());
+        var samePod = Manifest.tree(pod.template()).map(RivalManifests::name).equals(root.map(RivalManifests::name));
+        var onData = containers.stream()
+                .filter(other -> data(other).isPresent() && data(other).equals(data(pod)))
+                .toList();
+        var onPorts = root.get().path("spec").path("hostNetwork").asBoolean()
+                && containers.stream().anyMatch(this::sharesPort);
+        var sameData =
+                onData.stream().anyMatch(other -> setting(other, "data-dir").equals(setting(pod, "data-dir")));
+        return samePod || onPorts || !onData.isEmpty()
+                ? Optional.of(new Container.Rival(path, sameData))
+                : Optional.empty();
+    }
+
+    private static String name(JsonNode root) {
+        var metadata = root.path("metadata");
+        return metadata.path("namespace").asText("default") + "/"
+                + metadata.path("name").asText();
+    }
+
+    private static Optional<String> data(Container container) {
+        return setting(container, "data-dir").flatMap(container::onHost);
+    }
+
+    private boolean sharesPort(Container other) {
+        return listeners(pod).anyMatch(ours -> listeners(other).anyMatch(ours::collidesWith));
+    }
+
+    private record Listener(String address, String port) {
+        boolean collidesWith(Listener other) {
+            return port.equals(other.port)
+                    && (address.equals(other.address)
+                            || EVERY_ADDRESS.contains(address)
+                            || EVERY_ADDRESS.contains(other.address));
+        }
+    }
+
+    private static Stream<Listener> listeners(Container container) {
+        return Stream.of("listen-peer-urls", "listen-client-urls")
+                .flatMap(name -> setting(container, name).stream())
+                .flatMap(urls -> Arrays.stream(urls.split(",", -1)))
+                .map(LISTENER::matcher)
+                .filter(url -> url.matches())
+                .map(url -> new Listener(url.group(1).replace("localhost", "127.0.0.1"), url.group(2)));
+    }
+
+    /// The flag may be a word of the command, or stand in the text of a shell.
+    private static Optional<String> setting(Container container, String name) {
+        return Pattern.compile("(?<!\\S)--?" + name + "[= ](\\S+)")
+                .matcher(String.join(" ", container.command()))
+                .results()
+                .map(found -> found.group(1))
+                .reduce((_, later) -> later)
+                .or(() -> Optional.ofNullable(container
+                        .environment()
+                        .get("ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_'))));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Makes a plan take the rivals of etcd's manifest out of kubelet's folder, so that kubelet starts what the plan means.
+/// They go right after kubelet has stopped: a running kubelet would restart etcd when one of them disappears.
+public final class ManifestCopies {
+    private ManifestCopies() {}
+
+    /// One rival on a host.
+    private record Copy(Address at, HostView.UnitFacts unit, Container.Rival rival) {
+        String words() {
+            return rival.path().replaceAll("\\p{C}", "?") + " on " + at + " is a second manifest of etcd";
+        }
+    }
+
+    public static Planned on(ClusterState seen, Planned planned) {
+        return planned instanceof Plan plan && !plan.focus().isEmpty() ? on(seen, plan) : planned;
+    }
+
+    private static Planned on(ClusterState seen, Plan plan) {
+        var steps = new ArrayList<>(plan.steps());
+        var remarks = new ArrayList<String>();
+        for (var copy : copies(seen)) {
+            var isUsed = plan.focus().stream().anyMatch(host -> host.address().equals(copy.at()));
+            var refusal = isUsed ? refusal(Refusals.nothingFor(plan.ask()), copy) : Optional.<Refusal>empty();
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+            var fence = IntStream.range(0, steps.size())
+                    .filter(number -> isFenced(steps.get(number).after(), copy.at()))
+                    .findFirst();
+            var aside = Container.ASIDE + "/" + copy.rival().name() + "." + Stamp.suffix(seen);
+            fence.ifPresent(number ->
+                    steps.add(number + 1, moving(copy, aside, List.copyOf(steps.subList(number, steps.size())))));
+            remarks.add(copy.words() + ", which kubelet may start in place of etcd.yaml. "
+                    + (fence.isPresent()
+                            ? "I move it to " + aside
+                            : "Move it out of that folder after this plan; etcd may restart then"));
+        }
+        return plan.with(steps).remarking(remarks);
+    }
+
+    private static List<Copy> copies(ClusterState seen) {
+        return seen.hosts().stream()
+                .flatMap(host -> host.unit().stream()
+                        .flatMap(unit -> unit.rivals().stream().map(rival -> new Copy(host.address(), unit, rival))))
+                .toList();
+    }
+
+    /// A running etcd shows which data is in use. Without one, the data that was compared may be the wrong one.
+    private static Optional<Refusal> refusal(Refusals refusals, Copy copy) {
+        return refusals.because(
+                        !copy.rival().sameData() && !copy.unit().running(),
+                        copy.words() + ", with another data directory than etcd.yaml. I cannot tell which of the two"
+                                + " holds the member's data.",
+                        "Delete neither directory. Keep the manifest with the data that etcd used last as "
+                                + Container.MANIFEST + ", and move the other one out of that folder. Then ask again.")
+                .or(() -> refusals.because(
+                        !copy.rival().canBeMoved(),
+                        copy.words() + ", with a name that I cannot use in a command.",
+                        "Move it out of that folder; etcd may restart then. Then ask again."));
+    }
+
+    /// `rest` begins with the fence. The file goes back only where the undo of the later steps stops kubelet again.
+    private static Step moving(Copy copy, String aside, List<Step> rest) {
+        var at = copy.at();
+        var path = copy.rival().path();
+        var fence = rest.getFirst();
+        var goesBack = fence.undo() instanceof Undo.By
+                && rest.stream().anyMatch(step -> step.undo() instanceof Undo.By by && isFenced(by.undone(), at));
+        return new Step(
+                "Take " + copy.rival().name() + " from kubelet on " + at,
+                fence.risk(),
+                at.value(),
+                fence.after(),
+                new Action.MoveManifest(at, path, aside),
+                new HostCheck.RivalManifest(at, path, false),
+                goesBack
+                        ? new Undo.By(
+                                "move it back",
+                                List.of(new Action.MoveManifest(at, aside, path)),
+                                new HostCheck.RivalManifest(at, path, true))
+                        : new Undo.NotNeeded(),
+                30);
+    }
+
+    private static boolean isFenced(Check check, Address at) {
+        return check.equals(new HostCheck.Fenced(at, Container.KUBELET));
+    }
+}
