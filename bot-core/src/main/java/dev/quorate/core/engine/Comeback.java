@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// How long a run waits for a host, a member or the quorum to come back before it asks a person. The time does not end
 /// with their return, because etcd needs a while after that.
 final class Comeback {
-    static final Duration PAUSE = Duration.ofMillis(500);
+    static final Duration PAUSE = Duration.ofSeconds(2);
     /// Long enough for a server to boot.
     private static final Duration RETURN = Duration.ofMinutes(5);
     /// A run that has not begun has nothing to finish, and keeps a better plan from running.
