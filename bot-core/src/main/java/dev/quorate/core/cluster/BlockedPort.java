@@ -5,7 +5,7 @@ import java.util.List;
 /// A peer port that these hosts cannot connect to. `why` is one clause.
 public record BlockedPort(Url port, List<Address> from, String why) {
     public BlockedPort {
-        from = List.copyOf(from);
+        from = from.stream().sorted().toList();
     }
 
     public String words() {

@@ -106,6 +106,7 @@ final class DrillsTest {
         unmet = probe ->
                 probe instanceof Probe.Connection(_, var to) && to.address().equals(SECOND);
 
+        assertThat(lines().get(1)).containsOnlyOnce("cannot connect");
         assertThat(lines().subList(0, 2))
                 .allMatch(line ->
                         line.startsWith("fail") && line.contains("cannot connect to peer port 2380 on 10.0.1.2"));
