@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.Entry;
@@ -89,7 +90,9 @@ record PastRun(
 
     private static long revision(Plan plan) {
         return plan.steps().stream()
-                .mapToLong(step -> step.after() instanceof ClusterCheck.AllHealthy(_, var revision) ? revision : 0)
+                .mapToLong(step -> step.after() instanceof ClusterCheck.AllHealthy(_, var revision)
+                        ? revision
+                        : step.after() instanceof RecoveryCheck.Reached(var least) ? least : 0)
                 .max()
                 .orElse(0);
     }

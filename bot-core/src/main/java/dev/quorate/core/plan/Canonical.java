@@ -69,6 +69,7 @@ final class Canonical {
                     RecoveryCheck.MayServe _,
                     RecoveryCheck.NoOldAlarm _,
                     RecoveryCheck.AllBack _,
+                    RecoveryCheck.Reached _,
                     ClusterCheck.StillDown _,
                     DataCheck.DownWithoutMore _,
                     DataCheck.HoldsMost _,

@@ -58,8 +58,10 @@ public final class Commands {
             case HostCheck.Runs(var host, var unit) -> List.of(show(host, unit, "ActiveState,MainPID"));
             case HostCheck.HoldsLog(var host, var directory, _) ->
                 List.of(sudo(host, "ls -A " + directory + "/member/wal"));
-            case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _, ClusterCheck.HealthyVoters _ ->
-                List.of(etcdctl.health());
+            case ClusterCheck.AllHealthy _,
+                    RecoveryCheck.AllBack _,
+                    RecoveryCheck.Reached _,
+                    ClusterCheck.HealthyVoters _ -> List.of(etcdctl.health());
             case DataCheck.SameData _, DataCheck.OutsideMajority _ -> List.of(etcdctl.hashes());
             case DataCheck.LogCommitted _ -> List.of();
             case DataCheck.NotCorrupt _, RecoveryCheck.NoOldAlarm _ -> List.of(etcdctl.says("alarm list"));

@@ -191,4 +191,21 @@ public sealed interface RecoveryCheck extends Check {
                     seen, health -> new ClusterCheck.AllHealthy(voters, 0).on(health.disarmed(Alarm.Kind.NOSPACE)));
         }
     }
+
+    /// The cluster has this revision or a later one, whatever its alarms.
+    record Reached(long revision) implements RecoveryCheck {
+        @Override
+        public String words() {
+            return "revision is at least " + revision;
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.clearly(
+                    seen,
+                    health -> health.revision() >= revision
+                            ? Verdict.holds("revision " + health.revision())
+                            : Verdict.never("revision " + health.revision() + " is lower than " + revision));
+        }
+    }
 }

@@ -108,8 +108,8 @@ final class SimulatedEtcd {
         var calls = new SimulatedCalls(world, via, deadline);
         return switch (call) {
             case EtcdCall.Save(var file) -> {
-                var outcome = snapshots.save(file, world.raft.revision);
-                snapshots().forEach(one -> world.saved.put(one.sha256(), one.revision()));
+                var outcome = snapshots.save(file, world.raft.revision, world.raft.alarms);
+                snapshots().forEach(one -> world.saved.put(one.sha256(), one));
                 yield outcome;
             }
             case EtcdCall.MoveLeader(var to) -> calls.moveLeader(to);

@@ -51,7 +51,7 @@ final class SimulatedHosts {
         var outcome = SimulatedSystemd.act(host, action);
         if (outcome instanceof Outcome.Done) {
             if (action instanceof Action.SendSnapshot sent) {
-                world.sent = world.saved.getOrDefault(sent.sha256(), world.raft.revision);
+                world.sent = Optional.ofNullable(world.saved.get(sent.sha256()));
             }
             world.acts.add(action.getClass().getSimpleName() + " " + action.host());
             world.settle();

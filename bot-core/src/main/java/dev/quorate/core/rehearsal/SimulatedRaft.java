@@ -169,9 +169,10 @@ final class SimulatedRaft {
     }
 
     /// Creates a new cluster of these founders, none of which has started yet.
-    void refound(ClusterId cluster, List<Member> founders, long at) {
+    void refound(ClusterId cluster, List<Member> founders, long at, List<Alarm> stored) {
         become(cluster, founders);
         alarms.clear();
+        alarms.addAll(stored);
         histories.fork(histories.current(), Math.min(at, revision));
         revision = at;
     }

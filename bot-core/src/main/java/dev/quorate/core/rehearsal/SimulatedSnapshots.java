@@ -1,5 +1,6 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Outcome;
@@ -19,15 +20,15 @@ final class SimulatedSnapshots {
         this.changeLog = changeLog;
     }
 
-    Outcome save(String file, long revision) {
+    Outcome save(String file, long revision, List<Alarm> alarms) {
         if (!NAME.matcher(file).matches()) {
             return new Outcome.Refused("\"" + file + "\" is no name for a snapshot file.");
         }
         if (kept.containsKey(file)) {
             return new Outcome.Refused("There is a snapshot " + file + " already, and I overwrite none.");
         }
-        var sha256 = Fingerprint.sha256("snapshot of revision " + revision);
-        kept.put(file, new Snapshot(changeLog.now(), "snapshots/" + file, BYTES, sha256, revision));
+        var sha256 = Fingerprint.sha256("snapshot of revision " + revision + (alarms.isEmpty() ? "" : alarms));
+        kept.put(file, new Snapshot(changeLog.now(), "snapshots/" + file, BYTES, sha256, revision, alarms));
         return new Outcome.Done(List.of("saved " + file));
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
@@ -23,10 +24,10 @@ final class SimulatedWorld {
     /// Every changing action that took effect, in order.
     final List<String> acts = new ArrayList<>();
 
-    /// The revisions of the saved snapshots by checksum, and that of the one that was last sent to a host.
-    final Map<String, Long> saved = new HashMap<>();
+    /// The saved snapshots by checksum, and the one that was last sent to a host.
+    final Map<String, Snapshot> saved = new HashMap<>();
 
-    long sent;
+    Optional<Snapshot> sent = Optional.empty();
 
     private final List<SimulatedHost> hosts;
     private final int members;
@@ -160,7 +161,8 @@ final class SimulatedWorld {
                                         List.of(),
                                         false))
                                 .toList(),
-                        sent + made.bump()));
+                        sent.map(Snapshot::revision).orElse(raft.revision) + made.bump(),
+                        sent.map(Snapshot::alarms).orElse(List.of())));
     }
 
     private Optional<Member> joining(SimulatedHost host) {

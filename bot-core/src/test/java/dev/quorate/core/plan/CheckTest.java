@@ -264,6 +264,8 @@ class CheckTest {
                         Scene.of(1).alarm(TWO, Alarm.Kind.CORRUPT),
                         "not",
                         "CORRUPT is raised"),
+                row("jumped", new RecoveryCheck.Reached(9), Scene.of(3).revision(9), "holds", "revision 9"),
+                row("not jumped", new RecoveryCheck.Reached(9), Scene.of(3).revision(8), "never", "lower than 9"),
                 row(
                         "back and full",
                         new RecoveryCheck.AllBack(3),

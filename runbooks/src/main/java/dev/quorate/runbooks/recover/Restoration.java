@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
@@ -14,6 +15,7 @@ import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The restore plan: stop all hosts, set their data aside, restore the snapshot on each, and start all together. No
 /// boot starts etcd meanwhile: on empty data directories it would bootstrap an empty cluster and serve it. A
@@ -85,7 +88,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         places.forEach(place -> steps.add(restore(place, log(place, genesis))));
         places.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, holds(place, genesis), Risk.DISASTER)));
         steps.addAll(starts(places, genesis));
-        steps.add(VerifySteps.allHealthy(ask, places.size(), snapshot.revision() + bump(), 120));
+        steps.addAll(proofs(places));
         places.forEach(
                 place -> steps.add(HostSteps.verifyNextStart(place, cluster.peerUrl(place), genesis.clusterId())));
         if (places.size() > 1) {
@@ -102,6 +105,35 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 places.stream().map(EtcdHost::focus).toList(),
                 remarks(places, genesis),
                 steps);
+    }
+
+    /// A snapshot brings its alarms along. A database that is at its quota keeps NOSPACE, and is restored all the same.
+    private List<Step> proofs(List<EtcdHost> places) {
+        var revision = snapshot.revision() + bump();
+        return snapshot.alarms().isEmpty()
+                ? List.of(VerifySteps.allHealthy(ask, places.size(), revision, 120))
+                : List.of(
+                        VerifySteps.that(
+                                ask,
+                                "Verify that all members answer",
+                                new ClusterCheck.HealthyVoters(places.size()),
+                                120),
+                        StoredAlarms.clear(ask, StoredAlarms.quota(places)),
+                        VerifySteps.allBack(ask, places.size()),
+                        VerifySteps.that(ask, "Verify the revision", new RecoveryCheck.Reached(revision), 30));
+    }
+
+    private Stream<String> alarms(List<EtcdHost> places) {
+        return snapshot.alarms().stream().map(Alarm::kind).distinct().map(kind -> switch (kind) {
+            case NOSPACE ->
+                "the snapshot holds the alarm NOSPACE, and I clear it. If its " + snapshot.bytes()
+                        + " bytes fill the quota of " + StoredAlarms.quota(places)
+                        + ", the alarm stays, and etcd refuses writes until you free space as `health` says";
+            case CORRUPT ->
+                "WARNING: the snapshot holds the alarm CORRUPT: the members had different data when it was saved, and"
+                        + " it may be the wrong one. I clear the alarm, and all members get this data";
+            case UNKNOWN -> "the snapshot holds an alarm that I do not know, and I clear it";
+        });
     }
 
     private Step send(EtcdHost place) {
@@ -214,6 +246,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         remarks.add("it will be another cluster, " + genesis.clusterId()
                 + ", with new member ids; I will know it by that id, and `cluster-id` can stay as it is");
         remarks.addAll(jump().remarks());
+        alarms(places).forEach(remarks::add);
         cluster.survivors().stream()
                 .filter(one -> !one.isEmpty())
                 .map(this::givenUp)

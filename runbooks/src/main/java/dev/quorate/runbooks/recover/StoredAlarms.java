@@ -9,6 +9,7 @@ import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.EtcdHost;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,13 +24,17 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
     }
 
     Step clear() {
+        return clear(ask, quota());
+    }
+
+    static Step clear(Ask ask, long quota) {
         return new Step(
                 "Clear the alarms that are stored in the data",
                 Risk.CHANGING,
                 ask.cluster().value(),
                 new Check.Anything(),
                 new Action.DisarmAlarms(),
-                new RecoveryCheck.NoOldAlarm(quota()),
+                new RecoveryCheck.NoOldAlarm(quota),
                 new Undo.NotNeeded(),
                 120);
     }
@@ -75,13 +80,16 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
     }
 
     private long quota() {
-        return goingOn.stream().mapToLong(StoredAlarms::quota).min().orElse(USUAL_QUOTA);
+        return quota(goingOn.stream().map(Survivor::place).toList());
+    }
+
+    static long quota(List<EtcdHost> places) {
+        return places.stream().mapToLong(StoredAlarms::quota).min().orElse(USUAL_QUOTA);
     }
 
     /// Zero means the usual quota, and a negative number none.
-    private static long quota(Survivor one) {
-        return one.place()
-                .unit()
+    private static long quota(EtcdHost place) {
+        return place.unit()
                 .setting("ETCD_QUOTA_BACKEND_BYTES")
                 .filter(text -> text.matches("-?[1-9]\\d{0,17}"))
                 .map(Long::parseLong)

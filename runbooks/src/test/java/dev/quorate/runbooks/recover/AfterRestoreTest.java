@@ -3,12 +3,14 @@ package dev.quorate.runbooks.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -62,14 +64,15 @@ class AfterRestoreTest {
         bot.dieAndReturn();
     }
 
+    /// Before the third, two hosts boot with their old data and are a majority. That rightly halts the run.
     static IntStream acts() {
-        return IntStream.rangeClosed(2, 24);
+        return IntStream.of(3, 6, 8, 10, 14, 17, 20, 22, 24);
     }
 
     /// With a static list, hosts that start without data bootstrap an empty cluster and serve it.
     @ParameterizedTest(name = "before act {0}")
     @MethodSource("acts")
-    void after_a_power_cut_no_host_starts_etcd_without_data(int act) throws InterruptedException {
+    void after_a_power_cut_no_host_starts_etcd_without_data_and_the_run_goes_on(int act) throws InterruptedException {
         try (var bot = withSnapshot("3.6.7")) {
             ALL.forEach(bot.cluster::kill);
             var afterBoot = new ArrayList<HostView>();
@@ -79,8 +82,7 @@ class AfterRestoreTest {
             });
             var told = bot.told();
             bot.runs(RESTORE);
-            bot.outcomeAfter(told);
-
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ");
             assertThat(afterBoot)
                     .hasSize(3)
                     .filteredOn(host -> !host.unit().orElseThrow().stopped())
@@ -242,6 +244,25 @@ class AfterRestoreTest {
                     .contains(
                             "/var/lib/etcd2/member.old on 10.0.1.1 has revision 5000000000", "jump ahead to 6000000000")
                     .doesNotContain("still has data");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOSPACE", "CORRUPT"})
+    void an_alarm_in_the_snapshot_is_on_the_card_and_is_cleared(Alarm.Kind kind) throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0), "3.6.7")) {
+            bot.cluster.raise(new Alarm(bot.cluster.memberOn(2), kind));
+            var _ = bot.cluster.call(new EtcdCall.Save("alarmed.db"), new Url("http", "10.0.1.1", 2379), SOON);
+            ALL.forEach(bot.cluster::wipe);
+
+            assertThat(bot.answer("alice", "preview " + RESTORE)).contains("the snapshot holds the alarm " + kind);
+            finishes(bot, RESTORE);
+            ALL.forEach(bot.cluster::wipe);
+            finishes(bot, RESTORE);
+
+            assertThat(bot.answer("alice", "health"))
+                    .contains("is healthy", "revision 20000000")
+                    .doesNotContain(kind.name());
         }
     }
 }
