@@ -38,7 +38,7 @@ new_cluster() {
     "${program:-$root/deploy/quorate}" serve --config "$lab/quorate.yaml" >"$here/bot.log" 2>&1 &
   bot=$!
   write_through_all 20
-  await 120 bot_is_ready
+  await 120 bot_is_ready || { flaw broken 'the bot is not ready after two minutes' && exit 1; }
 }
 
 bot_is_ready() {
