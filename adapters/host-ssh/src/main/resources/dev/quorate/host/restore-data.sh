@@ -11,7 +11,7 @@ is_ours() {
     case $(head -c 256 -- "$log" | od -An -v -tx1 | tr -d ' \n') in *"$ids"*) return 0 ;; *) return 1 ;; esac
   done
 }
-give() { as_owner chown -- "$owner:" "$directory" || half "$member is restored, but $directory could not be given to $owner"; }
+give() { [ "$owner" = root ] || as_owner chown -- "$owner:" "$directory" || half "$member is restored, but $directory could not be given to $owner"; }
 
 id -- "$owner" >/dev/null 2>&1 || no "there is no user $owner"
 [ -d "$directory" ] || no "$directory does not exist"

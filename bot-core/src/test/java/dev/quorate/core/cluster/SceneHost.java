@@ -38,6 +38,7 @@ public final class SceneHost {
 
     public String dataPath = "/var/lib/etcd2";
     public String dataMode = "700";
+    public Optional<String> dataOwner = Optional.empty();
     public final List<String> entries = new ArrayList<>(List.of("member"));
     public Optional<HostView.WalIdentity> wal;
     public Optional<LogEnd> end = Optional.empty();
@@ -120,7 +121,7 @@ public final class SceneHost {
     }
 
     private HostView.DataDirectory data() {
-        var data = new HostView.DataDirectory(dataPath, true, dataMode, user, entries, wal).at(times);
+        var data = new HostView.DataDirectory(dataPath, true, dataMode, dataOwner.orElse(user), entries, wal).at(times);
         return damaged ? data.damaged(database) : data.with(end, database);
     }
 

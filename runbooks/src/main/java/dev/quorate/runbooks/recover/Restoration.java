@@ -161,7 +161,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                         place.data(),
                         snapshotName(),
                         place.host().facts().restorer().orElseThrow(),
-                        place.owner(),
+                        owner(place),
                         name(place),
                         initialCluster(),
                         token(),
@@ -173,6 +173,19 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                         List.of(new Action.SetAside(at, place.data(), "restored-" + Stamp.of(cluster.seen()))),
                         new HostCheck.NoData(at, place.data())),
                 1800);
+    }
+
+    /// kubespray runs etcd as root in a directory of the user `etcd`. Given to that user, the data would get
+    /// files of root's at the first start, and no later plan could copy it. A wrapper may drop privileges, so
+    /// it does not count.
+    private static String owner(EtcdHost place) {
+        var unit = place.unit();
+        var isRoot = unit.user().isEmpty() || unit.user().equals("root");
+        return isRoot
+                        && unit.container().isEmpty()
+                        && unit.arguments().stream().limit(1).anyMatch(program -> program.endsWith("/etcd"))
+                ? "root"
+                : place.owner();
     }
 
     private Check holds(EtcdHost place, Genesis genesis) {

@@ -6,8 +6,10 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.runbooks.stage.Flavor;
 import dev.quorate.runbooks.stage.Golden;
@@ -19,6 +21,7 @@ import dev.quorate.runbooks.stage.SceneFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,5 +190,26 @@ class RestoreTest {
             assertThat(bot.kinds().substring(acts.length() + 1))
                     .startsWith("Disable Disable Disable Fence Fence Fence");
         }
+    }
+
+    @Test
+    void an_etcd_that_runs_as_root_gets_data_of_root_whoever_has_the_directory() {
+        var scene = lost(SceneFactory.OLD)
+                .host(1, host -> {
+                    host.user = "root";
+                    host.dataOwner = Optional.of("etcd");
+                    host.arguments = List.of("/usr/local/bin/etcd");
+                })
+                .host(2, host -> {
+                    host.user = "root";
+                    host.dataOwner = Optional.of("etcd");
+                    host.arguments = List.of("/usr/lib/etcd-wrapper");
+                });
+
+        assertThat(new RunbookCall(new RestoreCluster(), LATEST, scene).plan().steps())
+                .map(Step::action)
+                .filteredOn(Action.RestoreData.class::isInstance)
+                .map(action -> ((Action.RestoreData) action).owner())
+                .containsExactly("root", "etcd", "etcd");
     }
 }
