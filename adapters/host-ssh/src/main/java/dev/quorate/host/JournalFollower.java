@@ -1,5 +1,6 @@
 package dev.quorate.host;
 
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort.Following;
 import dev.quorate.core.redaction.Redaction;
@@ -31,6 +32,9 @@ final class JournalFollower implements Following {
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private static final Duration GOODBYE = Duration.ofMillis(900);
+
+    /// Well below the size at which an answer is cut.
+    private static final int MOST_AT_ONCE = 128 * 1024;
 
     private final SshConnection link;
     private final String unit;
@@ -70,6 +74,22 @@ final class JournalFollower implements Following {
         following.thread.start();
         following.waitUntilSent();
         return following;
+    }
+
+    /// The log file of a container is not in the journal, and a flood does not fit into one answer.
+    @Override
+    public boolean catchUp() {
+        if (!container.isEmpty() || Container.isKubelet(unit) || lines.from() == 0) {
+            return false;
+        }
+        var command = Command.of(Script.JOURNAL_REST, unit, lines.cursor(), Long.toString(lines.from()));
+        if (link.run(command, Deadline.in(OPENING)) instanceof Answer.Exited rest
+                && rest.status() == 0
+                && rest.out().length() < MOST_AT_ONCE) {
+            lines.endWith(rest.out().lines().toList());
+            return true;
+        }
+        return false;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// Turns the output of follow.sh into readable lines, and remembers the position in the journal.
@@ -30,6 +31,7 @@ final class JournalLines {
     private String known = "";
 
     private long from;
+    private boolean ended;
 
     JournalLines(Redaction redaction, Consumer<String> sink) {
         this.redaction = new KeyBlocks(redaction);
@@ -37,21 +39,44 @@ final class JournalLines {
     }
 
     /// The cursor of the last entry that was handed on; empty before the first.
-    String cursor() {
+    synchronized String cursor() {
         return cursor;
     }
 
     /// Starts a new visit, which begins with the last entry of the previous one.
-    void restart() {
+    synchronized void restart() {
         known = cursor;
     }
 
     /// Returns the host's time, in microseconds, from which the first visit read entries; zero until it is known.
-    long from() {
+    synchronized long from() {
         return from;
     }
 
-    void take(String line) {
+    /// Takes those entries of a second reading that have not arrived yet, and no line after them.
+    synchronized void endWith(List<String> entries) {
+        var last = cursor;
+        known = "";
+        entries.stream()
+                .dropWhile(entry -> !last.isEmpty() && !last.equals(cursorOf(entry)))
+                .skip(last.isEmpty() ? 0 : 1)
+                .filter(entry -> entry.startsWith("{"))
+                .forEach(this::take);
+        ended = true;
+    }
+
+    private static String cursorOf(String entry) {
+        try {
+            return JSON.readTree(entry).path("__CURSOR").asText();
+        } catch (JsonProcessingException _) {
+            return "";
+        }
+    }
+
+    synchronized void take(String line) {
+        if (ended) {
+            return;
+        }
         if (line.startsWith(FROM)) {
             start(line.substring(FROM.length()));
             return;

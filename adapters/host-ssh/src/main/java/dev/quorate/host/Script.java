@@ -29,6 +29,7 @@ enum Script {
     LOG_END("log-end"),
     DATABASE_END("database-end"),
     READ_AHEAD("read-ahead"),
+    JOURNAL_REST("journal-rest"),
     FOLLOW("follow", "containers"),
     /// This fragment runs before each action, never alone.
     READY("ready"),
@@ -79,7 +80,7 @@ enum Script {
                     ENABLE,
                     RECEIVE_SNAPSHOT,
                     RESTORE_DATA -> true;
-            case LOOK, TRY, LOG_END, DATABASE_END, READ_AHEAD, FOLLOW, READY, AFTER_ACT -> false;
+            case LOOK, TRY, LOG_END, DATABASE_END, READ_AHEAD, JOURNAL_REST, FOLLOW, READY, AFTER_ACT -> false;
         };
     }
 

@@ -75,6 +75,35 @@ final class JournalFollowerTest {
     }
 
     @Test
+    void the_rest_of_a_start_is_read_at_once_and_no_line_comes_twice() throws InterruptedException {
+        var asked = new CountDownLatch(1);
+        var second = new CountDownLatch(2);
+        host.behave(shell -> {
+            if (shell.line().contains(Script.JOURNAL_REST.title())) {
+                asked.countDown();
+                await(second);
+                shell.say(entry("s=a;i=1", "\"one\"") + entry("s=a;i=2", "\"two\"") + entry("s=a;i=3", "\"three\""));
+                shell.exit(0);
+            } else {
+                shell.say("from 1\n" + entry("s=a;i=1", "\"one\""));
+                await(asked);
+                shell.say(entry("s=a;i=2", "\"two\""));
+                until(shell);
+            }
+        });
+
+        try (var following = hosts.follow(ScriptedHost.ADDRESS, UNIT, line -> {
+            lines.add(line);
+            second.countDown();
+        })) {
+            assertThat(take(1)).containsExactly("one");
+
+            assertThat(following.catchUp()).isTrue();
+            assertThat(lines).containsExactly("two", "three");
+        }
+    }
+
+    @Test
     void lines_that_the_host_removed_meanwhile_are_reported() throws InterruptedException {
         var visits = new AtomicInteger();
         var given = new CountDownLatch(1);

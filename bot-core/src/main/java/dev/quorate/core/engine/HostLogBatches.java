@@ -65,11 +65,14 @@ final class HostLogBatches implements AutoCloseable {
         overflow.get().add(line);
     }
 
-    /// Waits until lines stop arriving, or until a timeout.
-    synchronized void settle() throws InterruptedException {
-        if (!following.isBehind()) {
-            return;
+    /// Collects the lines that the host has logged so far.
+    void settle() throws InterruptedException {
+        if (!following.catchUp()) {
+            awaitSilence();
         }
+    }
+
+    private synchronized void awaitSilence() throws InterruptedException {
         for (var left = LATE.toNanos(); left > 0; ) {
             left -= waited(left);
         }

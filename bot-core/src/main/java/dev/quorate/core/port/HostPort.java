@@ -71,9 +71,10 @@ public interface HostPort {
 
     /// A journal being followed.
     interface Following extends AutoCloseable {
-        /// Whether lines that the host has already logged may still be in transit.
-        default boolean isBehind() {
-            return true;
+        /// Hands on at once what the host has logged so far, and nothing after it. Returns false if it cannot; lines
+        /// may then still be in transit.
+        default boolean catchUp() {
+            return false;
         }
 
         @Override

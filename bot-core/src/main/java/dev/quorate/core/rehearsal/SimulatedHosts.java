@@ -81,8 +81,8 @@ final class SimulatedHosts {
     /// Delivers each line as soon as it is logged.
     private record Reading(Optional<SimulatedHost> host, Consumer<String> line) implements HostPort.Following {
         @Override
-        public boolean isBehind() {
-            return false;
+        public boolean catchUp() {
+            return true;
         }
 
         @Override
