@@ -6,12 +6,16 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.StatusRequest;
+import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// Asks a member whether a change is a part of its history: reads the key as it was at that revision, without its
@@ -19,6 +23,12 @@ import java.util.concurrent.TimeUnit;
 final class History {
     /// A read without a revision returns the current state.
     private static final long NOW = 0;
+
+    /// As both ends of a range it means all keys.
+    private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[] {0});
+
+    /// To search by revision, a member loads all its values into memory.
+    private static final long MOST_SEARCHED = 64L << 20;
 
     private final Dialer dialer;
     private final Logins logins;
@@ -33,10 +43,12 @@ final class History {
         try {
             var channel = dialer.channel(endpoint, within);
             try {
-                return has(
-                        change,
-                        KVGrpc.newBlockingStub(logins.on(channel, endpoint, deadline))
-                                .withDeadline(deadline));
+                var line = logins.on(channel, endpoint, deadline);
+                var keys = KVGrpc.newBlockingStub(line).withDeadline(deadline);
+                var shared = has(change, keys);
+                return shared == Shared.UNKNOWN && !change.recent().isEmpty() && isSmall(line, deadline)
+                        ? byWhatHasStayed(change, keys)
+                        : shared;
             } finally {
                 channel.shutdownNow();
             }
@@ -66,8 +78,34 @@ final class History {
     private static Shared byItsBeginning(StoredChange change, KVGrpc.KVBlockingStub keys) {
         return at(NOW, change, keys)
                 .filter(key -> !change.deletion() && key.getCreateRevision() <= change.revision())
-                .map(key -> said(key.getCreateRevision() == change.created()))
+                .map(key ->
+                        said(key.getCreateRevision() == change.created() && key.getModRevision() >= change.revision()))
                 .orElse(Shared.UNKNOWN);
+    }
+
+    /// Compaction keeps the last change of every key. If the cluster has one from the copy's last revisions that the
+    /// copy lacks, the two have different histories.
+    private static Shared byWhatHasStayed(StoredChange change, KVGrpc.KVBlockingStub keys) {
+        var stayed = keys.range(RangeRequest.newBuilder()
+                .setKey(EVERYTHING)
+                .setRangeEnd(EVERYTHING)
+                .setMinModRevision(change.recent().firstKey())
+                .setMaxModRevision(change.revision())
+                .setKeysOnly(true)
+                .build());
+        var isForeign = stayed.getKvsList().stream()
+                .anyMatch(key -> !change.recent()
+                        .getOrDefault(key.getModRevision(), Set.of())
+                        .contains(HexFormat.of().formatHex(key.getKey().toByteArray())));
+        return isForeign ? Shared.NO : Shared.UNKNOWN;
+    }
+
+    private static boolean isSmall(Channel line, Deadline deadline) {
+        return MaintenanceGrpc.newBlockingStub(line)
+                        .withDeadline(deadline)
+                        .status(StatusRequest.getDefaultInstance())
+                        .getDbSizeInUse()
+                <= MOST_SEARCHED;
     }
 
     private static Optional<KeyValue> at(long revision, StoredChange change, KVGrpc.KVBlockingStub keys) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.EtcdV3Contract;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdPort;
 import io.etcd.jetcd.ByteSequence;
@@ -12,8 +14,12 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.options.CompactOption;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,6 +91,32 @@ final class GrpcEtcdTest extends EtcdV3Contract {
                             DataHash.Hashed.class,
                             hashed -> assertThat(hashed.compactRevision()).isEqualTo(second));
         }
+    }
+
+    /// Members that came back with old disks have written and compacted past the one that has the lost writes.
+    @Test
+    void another_history_shows_after_a_compaction_in_the_keys_that_have_stayed() throws Exception {
+        var at = cluster.endpoints().getFirst();
+        try (var client = Client.builder().endpoints(URI.create(at.toString())).build()) {
+            var keys = client.getKVClient();
+            var stays = put(client, "value");
+            var brief = ByteSequence.from("brief", UTF_8);
+            keys.put(brief, brief).get();
+            keys.compact(keys.delete(brief).get().getHeader().getRevision()).get();
+
+            assertThat(etcd.has(endingWith(stays, "key", "brief"), at, Duration.ofSeconds(5)))
+                    .isEqualTo(Shared.UNKNOWN);
+            assertThat(etcd.has(endingWith(stays, "lost", "lost too"), at, Duration.ofSeconds(5)))
+                    .isEqualTo(Shared.NO);
+        }
+    }
+
+    /// The end of a copy that has created these two keys, the first at this revision.
+    private static StoredChange endingWith(long revision, String first, String second) {
+        var last = HexFormat.of().formatHex(second.getBytes(UTF_8));
+        var recent =
+                Map.of(revision, Set.of(HexFormat.of().formatHex(first.getBytes(UTF_8))), revision + 1, Set.of(last));
+        return new StoredChange(last, revision + 1, revision + 1, new TreeMap<>(recent));
     }
 
     private static long put(Client client, String value) throws Exception {

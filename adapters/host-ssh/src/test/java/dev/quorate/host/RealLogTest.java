@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -72,9 +73,12 @@ final class RealLogTest {
             var end = read(1).database().orElseThrow();
             assertThat(end.revision()).isEqualTo(revision).isEqualTo(member.revisionByTool());
             assertThat(end.index()).isEqualTo(index);
-            assertThat(end.newest())
-                    .contains(
-                            new StoredChange(HexFormat.of().formatHex("key 299".getBytes(UTF_8)), revision, revision));
+            var newest = end.newest().orElseThrow();
+            var key = HexFormat.of().formatHex("key 299".getBytes(UTF_8));
+            assertThat(newest).isEqualTo(new StoredChange(key, revision, revision, newest.recent()));
+            assertThat(newest.recent())
+                    .containsEntry(revision, Set.of(key))
+                    .containsEntry(revision - 1, Set.of(HexFormat.of().formatHex("key 298".getBytes(UTF_8))));
         }
     }
 

@@ -45,8 +45,17 @@ public final class Bucket {
     }
 
     public Optional<BucketEntry> last() throws IOException {
+        return last(1).stream().findFirst();
+    }
+
+    /// Returns the last entries in their order: as many as asked for, or fewer if the last page has no more.
+    List<BucketEntry> last(int count) throws IOException {
         var page = leaf(branch -> branch.count() - 1);
-        return page.count() == 0 ? Optional.empty() : Optional.of(page.entry(page.count() - 1));
+        var found = new ArrayList<BucketEntry>();
+        for (var number = Math.max(0, page.count() - count); number < page.count(); number++) {
+            found.add(page.entry(number));
+        }
+        return found;
     }
 
     /// Returns all entries of a small bucket, sorted by key.

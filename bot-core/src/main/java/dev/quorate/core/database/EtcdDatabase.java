@@ -10,10 +10,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Reads the database file of etcd 3.4 to 3.7.
@@ -24,6 +27,9 @@ import java.util.stream.Collectors;
 public final class EtcdDatabase {
     /// A key that is longer than this is not compared.
     private static final int MOST_VALUE = 4096;
+
+    /// How many of the last changes are read, to compare them with a cluster that has compacted them.
+    private static final int RECENT = 8;
 
     /// No user-chosen name can match these: Go escapes a quote within a string as `\\"`.
     private static final String LEARNER = "\"isLearner\":true";
@@ -52,7 +58,7 @@ public final class EtcdDatabase {
             return new Found(new DatabaseEnd(
                             Math.max(newest, compacted),
                             number(meta, "consistent_index"),
-                            last.isPresent() ? change(last.get(), newest) : Optional.empty())
+                            last.isPresent() ? change(last.get(), newest, recent(keys)) : Optional.empty())
                     .with(learners(bolt))
                     .alarmed(alarms(bolt)));
         } catch (Damage e) {
@@ -131,12 +137,38 @@ public final class EtcdDatabase {
         return bytes.duplicate().order(ByteOrder.BIG_ENDIAN).getLong();
     }
 
-    private static Optional<StoredChange> change(BucketEntry entry, long revision) throws IOException {
+    private static Optional<StoredChange> change(BucketEntry entry, long revision, SortedMap<Long, Set<String>> recent)
+            throws IOException {
         var fields = ProtoFields.of(entry.value(MOST_VALUE));
-        var key = new byte[fields.bytes(1).remaining()];
-        fields.bytes(1).get(key);
-        return key.length == 0
-                ? Optional.empty()
-                : Optional.of(new StoredChange(HexFormat.of().formatHex(key), revision, fields.number(2)));
+        return key(fields).map(key -> new StoredChange(key, revision, fields.number(2), recent));
+    }
+
+    private static Optional<String> key(ProtoFields change) {
+        var key = new byte[change.bytes(1).remaining()];
+        change.bytes(1).get(key);
+        return Optional.of(HexFormat.of().formatHex(key)).filter(hex -> !hex.isEmpty());
+    }
+
+    /// Returns the keys of the last revisions. Each revision in it is complete, and none lacks between them.
+    private static SortedMap<Long, Set<String>> recent(Bucket keys) throws IOException {
+        var recent = new TreeMap<Long, Set<String>>();
+        var entries = keys.last(RECENT);
+        var incomplete = 0L;
+        for (var entry : entries) {
+            var revision = first(entry.key());
+            var key = key(ProtoFields.of(entry.value(MOST_VALUE)));
+            key.ifPresent(hex ->
+                    recent.computeIfAbsent(revision, _ -> new HashSet<>()).add(hex));
+            // A transaction may have more changes before the first one that was read.
+            if (key.isEmpty() || (entry.equals(entries.getFirst()) && !isFirstOfItsRevision(entry))) {
+                incomplete = revision;
+            }
+        }
+        return recent.tailMap(incomplete, false);
+    }
+
+    private static boolean isFirstOfItsRevision(BucketEntry entry) {
+        var key = entry.key();
+        return key.remaining() >= 2 * Long.BYTES + 1 && key.getLong(Long.BYTES + 1) == 0;
     }
 }

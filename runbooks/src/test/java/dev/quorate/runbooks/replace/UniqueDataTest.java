@@ -1,5 +1,9 @@
 package dev.quorate.runbooks.replace;
 
+import java.time.Instant;
+import java.util.Optional;
+import java.time.Duration;
+import dev.quorate.core.cluster.DataTimes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Scene;
@@ -89,6 +93,22 @@ class UniqueDataTest {
                         .remarks())
                 .contains("its log on 10.0.1.2 is intact and the cluster has all of it: if etcd was only stopped,"
                         + " `systemctl restart etcd2.service` there may do, and costs nothing");
+    }
+
+    @Test
+    void the_card_does_not_claim_what_a_compaction_has_made_unknowable() { var scene = Scene.of(3).silent(2).host(1, host -> host.times = Optional.of(new DataTimes(Scene.AT, Optional.of(Instant.EPOCH.plusSeconds(1))))).host(2, host -> {
+            host.activeState = "inactive";
+            host.subState = "dead";
+            host.mainPid = 0;
+            host.holds(20, 20, Shared.UNKNOWN);
+        });
+        assertThat(String.join(
+                        "\n",
+                        new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
+                                .plan()
+                                .remarks()))
+                .contains("I cannot confirm that the cluster has the last writes of 10.0.1.2 (revision 20)")
+                .doesNotContain("has all of it", "costs nothing");
     }
 
     /// An old copy of the member's data was restored, and etcd panics at every start.
