@@ -102,7 +102,8 @@ final class Asks {
                 .filter(known -> known.name().equals(wanted.runbook()))
                 .findFirst()
                 .orElseThrow();
-        var seen = new StoredData(queue.cluster()).in(new Observer(queue.cluster(), parts.clock()).look(List.of()));
+        var seen = new StoredData(queue.cluster(), parts.clock())
+                .in(new Observer(queue.cluster(), parts.clock()).look(List.of()));
         if (!wanted.preview()) {
             doubles.compare(queue, seen.fingerprint());
             var taken = doubles.taken(queue, seen.fingerprint());

@@ -106,7 +106,7 @@ final class Reboots {
             return false;
         }
         var step = plan.step(number);
-        return step.action() instanceof Action.MoveLeader(var from, _)
+        return step.effects().quorum() instanceof Change.MoveLeader(var from, _)
                 && health.leader().equals(from)
                 && new StepAttempt(plan, Mark.forward(number)).objection(seen).isEmpty()
                 && ++tries <= MOST_BOOTS
@@ -127,7 +127,7 @@ final class Reboots {
         if (proof instanceof Verdict.Holds || !step.changes()) {
             return why(proof);
         }
-        if (repeat.action() instanceof Action.SetAside
+        if (repeat.action().as(Action.SetAside.class).isPresent()
                 && Reboot.before(progress, repeat.after(), seen) instanceof Verdict.Holds) {
             return Optional.empty();
         }
@@ -155,9 +155,13 @@ final class Reboots {
         if (repeat.action().effects().quorum() instanceof Change.Guarded) {
             return new StepAttempt(plan, Mark.forward(repeat.step())).objection(seen);
         }
-        if (!(repeat.action() instanceof Action.SetAside(var host, var directory, var suffix))) {
+        var aside = repeat.action().as(Action.SetAside.class);
+        if (aside.isEmpty()) {
             return Optional.empty();
         }
+        var host = aside.get().host();
+        var directory = aside.get().dataDirectory();
+        var suffix = aside.get().suffix();
         var focus = plan.focusOf(plan.step(repeat.step())).orElseThrow();
         return looks.atData(seen)
                 .facts(host)

@@ -22,22 +22,13 @@ import java.util.stream.Stream;
 
 /// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The order
 /// matters: files that are read after the cluster are ahead of it whenever a client writes.
-record StoredData(Engine.Watched cluster, Optional<Clock> clock) {
+record StoredData(Engine.Watched cluster, Clock clock) {
     private static final Duration READING = Duration.ofSeconds(10);
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
     /// A member reports its log index before its linearizable read, so only its second answer is sure to have all
     /// that was committed before the first.
     private static final int ASKS = 2;
-
-    StoredData(Engine.Watched cluster, Clock clock) {
-        this(cluster, Optional.of(clock));
-    }
-
-    /// Reads in the same order, and leaves the hosts' times as they are.
-    StoredData(Engine.Watched cluster) {
-        this(cluster, Optional.empty());
-    }
 
     /// Adds the stored data of all hosts to the look.
     ClusterState in(ClusterState seen) throws InterruptedException {
@@ -102,9 +93,7 @@ record StoredData(Engine.Watched cluster, Optional<Clock> clock) {
                                         || data.database().isPresent())
                                 .isPresent()
                 ? seen.with(new HostView.Reached(
-                        host,
-                        new Evidence(clock.map(Clock::now).orElse(evidence.at()), evidence.source(), evidence.took()),
-                        facts))
+                        host, new Evidence(clock.now(), evidence.source(), evidence.took()), facts))
                 : seen;
     }
 

@@ -225,8 +225,12 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     private int done() {
         var next = run.mark().step();
         return next <= run.begun()
-                        && action(next) instanceof Action.SetAside(var at, var directory, var suffix)
-                        && new HostCheck.DataEntry(at, directory, "member." + suffix).on(seen) instanceof Verdict.Holds
+                        && action(next)
+                                .as(Action.SetAside.class)
+                                .map(aside -> new HostCheck.DataEntry(
+                                        aside.host(), aside.dataDirectory(), "member." + aside.suffix()))
+                                .filter(entry -> entry.on(seen) instanceof Verdict.Holds)
+                                .isPresent()
                 ? next
                 : next - 1;
     }

@@ -1,11 +1,8 @@
 package dev.quorate.runbooks.replace;
 
-import java.time.Instant;
-import java.util.Optional;
-import java.time.Duration;
-import dev.quorate.core.cluster.DataTimes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
@@ -13,7 +10,9 @@ import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.grow.AddMember;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.stage.RunbookCall;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// All hosts lost power. Two came back first with empty or old disks and form a majority. Following the bot's advice
@@ -96,12 +95,19 @@ class UniqueDataTest {
     }
 
     @Test
-    void the_card_does_not_claim_what_a_compaction_has_made_unknowable() { var scene = Scene.of(3).silent(2).host(1, host -> host.times = Optional.of(new DataTimes(Scene.AT, Optional.of(Instant.EPOCH.plusSeconds(1))))).host(2, host -> {
-            host.activeState = "inactive";
-            host.subState = "dead";
-            host.mainPid = 0;
-            host.holds(20, 20, Shared.UNKNOWN);
-        });
+    void the_card_does_not_claim_what_a_compaction_has_made_unknowable() {
+        var scene = Scene.of(3)
+                .silent(2)
+                .host(
+                        1,
+                        host -> host.times =
+                                Optional.of(new DataTimes(Scene.AT, Optional.of(Instant.EPOCH.plusSeconds(1)))))
+                .host(2, host -> {
+                    host.activeState = "inactive";
+                    host.subState = "dead";
+                    host.mainPid = 0;
+                    host.holds(20, 20, Shared.UNKNOWN);
+                });
         assertThat(String.join(
                         "\n",
                         new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
