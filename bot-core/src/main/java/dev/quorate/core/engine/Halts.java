@@ -58,10 +58,11 @@ record Halts(RunId run, Ledger ledger) {
 
     private boolean needsPerson(String why, boolean retryCanWork) {
         var progress = ledger.progress(run);
+        var abort = HaltedRunText.ofAbort(progress);
         var text = why
                 + HaltedRunText.ofKubelets(progress)
                 + (retryCanWork ? "" : " Another try would find the same: this does not pass by itself.")
-                + HaltedRunText.ofAbort(progress);
+                + (abort.isEmpty() ? " `abort` ends the run." : abort);
         ledger.append(run, new RunEvent.NeedsPerson(text, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
         return false;
     }

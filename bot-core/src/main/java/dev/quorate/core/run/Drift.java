@@ -94,14 +94,16 @@ public final class Drift {
     /// Returns the unexplained differences that forbid an undo: another cluster, other members, another
     /// machine. A reboot or the death of another voter does not forbid removing our own learner, and the guard
     /// checks each such step. Without a quorum nobody reports the members, and the voter that we stopped may be
-    /// the missing one.
+    /// the missing one. Nor does a quorum forbid it that has come back during a recovery.
     public static List<Fingerprint.Difference> blockingUndo(
             Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
         var touched = addresses(plan, begun);
         var isLost = isLost(now);
+        var isBack =
+                isLost(baseline) && plan.clusterId().hex().equals(now.facts().get("cluster"));
         return unexplained(plan, begun, baseline, now).stream()
                 .filter(difference -> switch (difference.kind()) {
-                    case "cluster", "member" -> !isLost;
+                    case "cluster", "member" -> !isLost && !isBack;
                     case "machine" ->
                         touched.contains(difference.subject())
                                 && !isUnreached(difference.is())

@@ -1,6 +1,7 @@
 package dev.quorate.core.run;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A host that has booted since the run last accepted it, and the approved steps that put back what the boot took.
 ///
@@ -144,6 +146,10 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
     private List<Repeat> repeats() {
         var masked = last(Leaves.MASK).orElse(0);
         var started = last(Leaves.PROCESS).orElse(0);
+        if (started > masked && started + 1 == run.mark().step() && mayLackItsOverride(started)) {
+            return Stream.concat(since(masked).stream(), Stream.of(start(started)))
+                    .toList();
+        }
         if (started > masked) {
             return isWithoutEtcd() ? List.of() : List.of(start(started));
         }
@@ -169,10 +175,15 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
                 return false;
             }
             if (leaves(number) == Leaves.PROCESS) {
-                return true;
+                return !mayLackItsOverride(number);
             }
         }
         return false;
+    }
+
+    /// A boot starts the survivor without force-new-cluster. It answers then, and waits for the others for ever.
+    private boolean mayLackItsOverride(int number) {
+        return action(number).change() instanceof Change.StandAlone && !(seen.health() instanceof ClusterHealth.Clear);
     }
 
     /// A member that was to be given up has come back healthy. The check before the next step says so.

@@ -3,13 +3,17 @@ package dev.quorate.runbooks.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
+import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// Tests further failures during disaster recovery, and the two approvers that it needs.
@@ -54,6 +58,27 @@ class RecoverTroubleTest {
             bot.approve(plan);
             assertThat(bot.outcome().text()).startsWith("void: ").contains("Nothing was changed");
             assertThat(bot.cluster.acts()).isEmpty();
+        }
+    }
+
+    /// The way back was refused too, and a unit stayed held down.
+    @Test
+    void a_quorum_that_comes_back_in_mid_run_stops_the_run_but_not_its_undo() throws InterruptedException {
+        try (var bot = loneSurvivor()) {
+            var plan = ((Notice.CardShown) bot.reply("alice", ASK + WHY))
+                    .card()
+                    .request()
+                    .plan();
+            var facts = new TreeMap<>(plan.fingerprint().facts());
+            facts.put("cluster", plan.clusterId().hex());
+            facts.put("member/940feae903dd7834", "[http://10.0.1.2:2380] voter");
+            var back = new Fingerprint(facts);
+            facts.put("cluster", "6c853a00435517f2");
+
+            assertThat(Drift.unexplained(plan, 1, plan.fingerprint(), back)).isNotEmpty();
+            assertThat(Drift.blockingUndo(plan, 1, plan.fingerprint(), back)).isEmpty();
+            assertThat(Drift.blockingUndo(plan, 1, plan.fingerprint(), new Fingerprint(facts)))
+                    .isNotEmpty();
         }
     }
 
