@@ -48,7 +48,11 @@ final class InstallationsLabTest {
                     2,
                     install + " for verb in start restart 'enable --now'; do sudo systemctl $verb etcd2; done;"
                             + " systemctl show -p MainPID,ActiveState etcd2");
-            assertThat(tried.out()).as("%s", tried).contains("MainPID=0", "ActiveState=inactive");
+            // A unit whose process dies of SIGKILL while it is being stopped ends as failed.
+            assertThat(tried.out())
+                    .as("%s", tried)
+                    .contains("MainPID=0")
+                    .containsAnyOf("ActiveState=inactive", "ActiveState=failed");
             var resumed = bot.says("carol", "resume");
             assertThat(resumed.code()).as("%s", resumed).isZero();
         }
