@@ -69,7 +69,8 @@ final class FaultsLabTest {
         var aftermath = new MembershipAudit();
         at(KillPoint.REMOVE_ACTED, (bot, record) -> {
             Lab.hurt(3, "partition");
-            assertThat(record.end(END)).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
+            // The run first waits five minutes for the member.
+            assertThat(record.end(END.plusMinutes(5))).as("%s", record).isEqualTo(RunState.NEEDS_PERSON);
             Lab.heal();
             Lab.awaitSurvivors();
             var retried = bot.says("carol", "retry");
