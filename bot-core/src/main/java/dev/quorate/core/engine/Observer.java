@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.Clock;
@@ -77,9 +78,29 @@ final class Observer {
     ClusterState look(List<HostFocus> focus) throws InterruptedException {
         var asked = cluster.inventory();
         var seen = settled(focus, asked.hosts(), List.of());
-        return cluster.names().learn(asked, seen)
+        return cluster.names().learn(asked, seen) || (focus.isEmpty() && wasOurOwnDelay(seen))
                 ? settled(focus, cluster.inventory().hosts(), List.of())
                 : seen;
+    }
+
+    /// A bot that has just started on a busy machine can use up both deadlines on its own TLS handshakes. So before
+    /// it says "without quorum" of a majority whose etcd runs, these members get one long deadline.
+    private boolean wasOurOwnDelay(ClusterState seen) throws InterruptedException {
+        var late = seen.endpoints().stream()
+                .filter(view ->
+                        view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
+                .map(EndpointView::endpoint)
+                .filter(url -> seen.unit(url.address())
+                        .filter(HostView.UnitFacts::running)
+                        .isPresent())
+                .toList();
+        if (!(seen.health() instanceof ClusterHealth.NoQuorum)
+                || 2 * late.size() <= seen.endpoints().size()) {
+            return false;
+        }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            return new Patience(cluster, clock, threads).answerAtLast(late);
+        }
     }
 
     /// All endpoints and no host.

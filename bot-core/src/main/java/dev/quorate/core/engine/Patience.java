@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 record Patience(Engine.Watched cluster, Clock clock, ExecutorService threads) {
     private static final Duration ENDPOINT = Duration.ofSeconds(2);
     private static final Duration HOST = Duration.ofSeconds(5);
+    private static final Duration AT_LAST = Duration.ofSeconds(6);
     /// For what is known to be silent. It leaves time to post a plan within two seconds.
     private static final Duration BRIEFLY = Duration.ofMillis(1500);
 
@@ -46,6 +47,18 @@ record Patience(Engine.Watched cluster, Clock clock, ExecutorService threads) {
             }
         }
         return views;
+    }
+
+    /// Asks with a long deadline, and returns whether any of them answers. Those are no longer known as silent.
+    boolean answerAtLast(List<Url> endpoints) throws InterruptedException {
+        var asked = endpoints.stream()
+                .map(endpoint -> threads.submit(() -> cluster.etcd().look(endpoint, AT_LAST)))
+                .toList();
+        var answering = Observer.all(asked).stream()
+                .filter(EndpointView.Answered.class::isInstance)
+                .toList();
+        answering.forEach(view -> cluster.silences().endpoints.end(view.endpoint()));
+        return !answering.isEmpty();
     }
 
     private List<EndpointView> askOnce(List<Url> endpoints) throws InterruptedException {

@@ -88,6 +88,16 @@ final class PatienceTest {
     }
 
     @Test
+    void a_running_majority_that_is_late_twice_gets_one_long_deadline_before_the_quorum_counts_as_lost()
+            throws Exception {
+        cluster.kill(2);
+        var timeouts = new AtomicInteger(4);
+        change = view -> view instanceof EndpointView.Answered && timeouts.getAndDecrement() > 0 ? late(view) : view;
+
+        assertThat(healthy()).isEqualTo(2);
+    }
+
+    @Test
     void a_member_that_has_answered_again_gets_two_tries_again() throws Exception {
         cluster.freeze(3);
         assertThat(healthy()).isEqualTo(2);
