@@ -24,6 +24,12 @@ final class FloodTest {
             room.awaits(RunState.DONE);
             var word = room.await(FloodTest::isCutOff);
             assertThat(word.text()).contains("more than 60 things at once").contains("Say it again more slowly");
+            // The run may end before the last of the answers is written.
+            room.await(() -> room.left().isEmpty()
+                    && room.outboxEntries().stream()
+                                    .filter(outboxEntry -> outboxEntry.notice() instanceof Notice.Timed)
+                                    .count()
+                            >= HEARD);
             assertThat(room.outboxEntries().stream().filter(FloodTest::isCutOff))
                     .hasSize(1);
             assertThat(room.left()).isEmpty();
