@@ -4,6 +4,8 @@ import dev.quorate.chat.console.CannotListen;
 import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.delivery.Relay;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
@@ -57,7 +59,7 @@ final class Bot {
         this.clock = clock;
         open(store.journal());
         var kept = store.store();
-        engine = open(new Engine(new Engine.Parts(
+        engine = open(new Engine(new Parts(
                 configuration.clusters().stream()
                         .map(cluster -> watched(access, cluster))
                         .toList(),
@@ -216,10 +218,10 @@ final class Bot {
         return parked;
     }
 
-    private Engine.Watched watched(Access access, ClusterSettings cluster) {
+    private Watched watched(Access access, ClusterSettings cluster) {
         var ports = access.into(cluster);
         ports.open().forEach(opened::push);
-        return Engine.Watched.of(
+        return Watched.of(
                 cluster.inventory(),
                 new FencedEtcd(ports.etcd(), this::mayAct),
                 new FencedHosts(ports.hosts(), this::mayAct),

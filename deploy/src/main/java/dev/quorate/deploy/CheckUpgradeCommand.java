@@ -1,7 +1,7 @@
 package dev.quorate.deploy;
 
-import dev.quorate.core.engine.UpgradeLook;
 import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.observe.UpgradeLook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.Answer;
 import dev.quorate.deploy.check.ConnectedCluster;

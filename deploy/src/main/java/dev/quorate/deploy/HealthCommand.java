@@ -2,11 +2,11 @@ package dev.quorate.deploy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.engine.BatchRunner;
-import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.HealthLooks;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.HealthText;
+import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.observe.HealthLooks;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.redaction.Redaction;
@@ -93,7 +93,7 @@ record HealthCommand(Call.Health call, Clock clock, Streams streams) {
         }
     }
 
-    private List<Told> look(HealthLooks looks, List<Engine.Watched> clusters) throws InterruptedException {
+    private List<Told> look(HealthLooks looks, List<Watched> clusters) throws InterruptedException {
         try (var _ = streams.waiting("looking")) {
             return BatchRunner.each(clusters, cluster -> {
                 var seen = looks.at(cluster);

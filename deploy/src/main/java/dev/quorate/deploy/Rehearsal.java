@@ -5,7 +5,9 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -39,8 +41,8 @@ record Rehearsal(Path record) {
         cluster.wipe(2);
         var chat = new ScriptedChat("console");
         try (var journal = SqliteJournal.open(record);
-                var engine = new Engine(new Engine.Parts(
-                        List.of(new Engine.Watched(cluster.inventory(List.of(PLACE.room())), cluster, cluster)),
+                var engine = new Engine(new Parts(
+                        List.of(new Watched(cluster.inventory(List.of(PLACE.room())), cluster, cluster)),
                         Runbooks.all(),
                         policy(),
                         people(),

@@ -6,6 +6,8 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.People.Account;
@@ -98,8 +100,8 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) {
     private int serve(Store store, Play play) throws InterruptedException {
         var cluster = new SimulatedCluster(new ClusterName("rehearsal"), 3, clock);
         cluster.wipe(2);
-        var parts = new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(List.of(ROOM)), cluster, cluster)),
+        var parts = new Parts(
+                List.of(new Watched(cluster.inventory(List.of(ROOM)), cluster, cluster)),
                 Runbooks.all(),
                 Policy.standard(),
                 people(),

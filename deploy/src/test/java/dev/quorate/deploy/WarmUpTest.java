@@ -3,6 +3,7 @@ package dev.quorate.deploy;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class WarmUpTest {
     }
 
     private static Engine engine(SqliteJournal journal) {
-        return new Engine(new Engine.Parts(
+        return new Engine(new Parts(
                 List.of(), List.of(), Policy.standard(), new Roster(Map.of()), journal.store(), new SystemClock()));
     }
 }

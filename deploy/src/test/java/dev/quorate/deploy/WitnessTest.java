@@ -7,7 +7,9 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
@@ -115,8 +117,8 @@ final class WitnessTest {
         var cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
         cluster.kill(2);
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
-        var engine = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(List.of("console:ops")), cluster, cluster)),
+        var engine = new Engine(new Parts(
+                List.of(new Watched(cluster.inventory(List.of("console:ops")), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 new Roster(Map.of(

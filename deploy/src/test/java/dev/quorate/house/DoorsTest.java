@@ -24,6 +24,8 @@ final class DoorsTest {
             "cluster",
             "database",
             "plan",
+            "finding",
+            "detect",
             "upgrade",
             "command",
             "approval",
@@ -35,6 +37,7 @@ final class DoorsTest {
             "port",
             "delivery",
             "rehearsal",
+            "observe",
             "engine");
 
     private static final String CORE = "dev.quorate.core.";
@@ -76,12 +79,18 @@ final class DoorsTest {
     }
 
     @Test
-    void a_runbook_sees_plans_and_clusters_only() {
+    void a_runbook_sees_plans_clusters_and_findings_only() {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        "dev.quorate.runbooks..", CORE + "plan..", CORE + "cluster..", "java..", "org.jspecify..")
+                        "dev.quorate.runbooks..",
+                        CORE + "plan..",
+                        CORE + "cluster..",
+                        CORE + "finding..",
+                        CORE + "detect..",
+                        "java..",
+                        "org.jspecify..")
                 .check(CompiledClasses.runbooks());
     }
 

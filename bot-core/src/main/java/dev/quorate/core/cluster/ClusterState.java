@@ -8,7 +8,7 @@ import java.util.Optional;
 /// One look at one cluster: each endpoint, each host, and the verified snapshots, newest first. All views were taken
 /// in parallel and carry their own evidence. `at` is when the look began. `hashes` holds the members' data hashes, if
 /// they were requested. `before` is how far the data went in an earlier look, `lineage` what else is known of its past.
-/// `aside` holds the data that lies set aside, if it was read.
+/// `aside` holds the data that lies set aside, if it was read, and `exam` what was read to find causes.
 public record ClusterState(
         ClusterName name,
         Instant at,
@@ -18,7 +18,8 @@ public record ClusterState(
         Map<MemberId, DataHash> hashes,
         Optional<Sighting> before,
         Lineage lineage,
-        List<AsideCopy> aside) {
+        List<AsideCopy> aside,
+        Examination exam) {
     public ClusterState(
             ClusterName name,
             Instant at,
@@ -27,7 +28,7 @@ public record ClusterState(
             List<Snapshot> snapshots,
             Map<MemberId, DataHash> hashes,
             Optional<Sighting> before) {
-        this(name, at, endpoints, hosts, snapshots, hashes, before, Lineage.UNKNOWN, List.of());
+        this(name, at, endpoints, hosts, snapshots, hashes, before, Lineage.UNKNOWN, List.of(), Examination.NONE);
     }
 
     public ClusterState(
@@ -111,20 +112,20 @@ public record ClusterState(
         var views = hosts.stream()
                 .map(old -> old.address().equals(later.address()) ? later : old)
                 .toList();
-        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before, lineage, aside);
+        return new ClusterState(name, at, endpoints, views, snapshots, hashes, before, lineage, aside, exam);
     }
 
     /// Returns a copy with the hashes that these members reported.
     public ClusterState with(Map<MemberId, DataHash> told) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before, lineage, aside);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, told, before, lineage, aside, exam);
     }
 
     public ClusterState with(Optional<Sighting> earlier) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier, lineage, aside);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, earlier, lineage, aside, exam);
     }
 
     public ClusterState beside(List<AsideCopy> found) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, found);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, found, exam);
     }
 
     /// Whether this host holds a log from before a restore, while the restored cluster serves. It can never rejoin.
@@ -137,12 +138,16 @@ public record ClusterState(
     }
 
     public ClusterState with(Lineage known) {
-        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known, aside);
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, known, aside, exam);
     }
 
     /// Returns a copy with newer views of the endpoints.
     public ClusterState with(List<EndpointView> later) {
-        return new ClusterState(name, at, later, hosts, snapshots, hashes, before, lineage, aside);
+        return new ClusterState(name, at, later, hosts, snapshots, hashes, before, lineage, aside, exam);
+    }
+
+    public ClusterState with(Examination done) {
+        return new ClusterState(name, at, endpoints, hosts, snapshots, hashes, before, lineage, aside, done);
     }
 
     public Fingerprint fingerprint() {

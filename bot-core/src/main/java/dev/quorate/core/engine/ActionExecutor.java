@@ -4,6 +4,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.observe.ElectionTimeout;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -16,9 +18,9 @@ import java.util.Optional;
 
 /// Passes actions to the ports, each once. Stops at the first one that does not succeed.
 final class ActionExecutor {
-    private final Engine.Watched cluster;
+    private final Watched cluster;
 
-    ActionExecutor(Engine.Watched cluster) {
+    ActionExecutor(Watched cluster) {
         this.cluster = cluster;
     }
 

@@ -9,6 +9,9 @@ import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.observe.HealthLooks;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.UpgradeLook;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
@@ -197,7 +200,10 @@ final class Answers {
     /// Asks the hosts for leftover drop-ins and settings of repairs, no matter who left them. Skips a cluster with a
     /// run under way, because that run has its own files there.
     private synchronized List<String> repairLeftovers(List<RunQueue> here) throws InterruptedException {
-        var free = here.stream().filter(queue -> queue.taken().isEmpty()).toList();
+        var free = here.stream()
+                .filter(queue -> queue.taken().isEmpty())
+                .map(RunQueue::cluster)
+                .toList();
         return Observer.lookAtAll(free, clock, HealthText::leftovers).stream()
                 .flatMap(List::stream)
                 .toList();

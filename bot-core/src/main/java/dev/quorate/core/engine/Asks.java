@@ -10,6 +10,12 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.AsideCopies;
+import dev.quorate.core.observe.Hashes;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.RestoreTools;
+import dev.quorate.core.observe.StoredData;
+import dev.quorate.core.observe.Trials;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -29,20 +35,14 @@ import java.util.stream.Stream;
 
 /// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
 final class Asks {
-    private final Engine.Parts parts;
+    private final Parts parts;
     private final Rooms rooms;
     private final Doubles doubles;
     private final Ledger ledger;
     private final Notifier notifier;
     private final EndpointChooser endpointChooser;
 
-    Asks(
-            Engine.Parts parts,
-            Rooms rooms,
-            Doubles doubles,
-            Ledger ledger,
-            Notifier notifier,
-            EndpointChooser endpointChooser) {
+    Asks(Parts parts, Rooms rooms, Doubles doubles, Ledger ledger, Notifier notifier, EndpointChooser endpointChooser) {
         this.parts = parts;
         this.rooms = rooms;
         this.doubles = doubles;

@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;

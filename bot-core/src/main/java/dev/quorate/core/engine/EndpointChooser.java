@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.EventNotices;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.run.Checkpoint;
@@ -33,7 +34,7 @@ public final class EndpointChooser {
     }
 
     /// A plan has the members' names for its hosts, and a person needs the configured one.
-    static EndpointChooser among(List<Engine.Watched> clusters) {
+    static EndpointChooser among(List<Watched> clusters) {
         return new EndpointChooser(clusters.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         cluster -> cluster.inventory().name(),

@@ -1,6 +1,5 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Candidate;
@@ -9,21 +8,15 @@ import dev.quorate.core.command.Offer;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Observer;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Incoming;
-import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
-import dev.quorate.core.port.Resolver;
-import dev.quorate.core.port.Store;
-import dev.quorate.core.port.Witness;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import java.time.Duration;
@@ -45,67 +38,6 @@ import org.slf4j.LoggerFactory;
 public final class Engine implements MessageHandler, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
     private static final Duration CUT_SHORT_WITHIN = Duration.ofSeconds(2);
-
-    /// Everything the engine needs, supplied by the code that wires the bot.
-    public record Parts(
-            List<Watched> clusters,
-            List<Runbook> runbooks,
-            Policy policy,
-            People people,
-            Store store,
-            Witness witness,
-            Clock clock,
-            RateLimit rateLimit) {
-        /// Uses the standard rate limit.
-        public Parts(
-                List<Watched> clusters,
-                List<Runbook> runbooks,
-                Policy policy,
-                People people,
-                Store store,
-                Witness witness,
-                Clock clock) {
-            this(clusters, runbooks, policy, people, store, witness, clock, RateLimit.standard());
-        }
-
-        public Parts {
-            clusters = List.copyOf(clusters);
-            runbooks = List.copyOf(runbooks);
-        }
-
-        /// Without a witness.
-        public Parts(
-                List<Watched> clusters,
-                List<Runbook> runbooks,
-                Policy policy,
-                People people,
-                Store store,
-                Clock clock) {
-            this(clusters, runbooks, policy, people, store, Witness.NOBODY, clock);
-        }
-    }
-
-    /// One cluster and the ports that reach it, under the names that its members have for their hosts.
-    public record Watched(HostNames names, EtcdPort etcd, HostPort hosts, Silences silences) {
-        public Watched(HostNames names, EtcdPort etcd, HostPort hosts) {
-            this(names, etcd, hosts, new Silences());
-        }
-
-        /// For a cluster whose inventory has the members' names already.
-        public Watched(Inventory inventory, EtcdPort etcd, HostPort hosts) {
-            this(new HostNames(inventory, hosts, Optional.empty()), etcd, hosts);
-        }
-
-        /// For a configured cluster, whose ports dial the configured names.
-        public static Watched of(Inventory configured, EtcdPort etcd, HostPort hosts, Resolver resolver) {
-            var names = new HostNames(configured, hosts, Optional.of(resolver));
-            return new Watched(names, new NamedEtcd(etcd, names), hosts);
-        }
-
-        public Inventory inventory() {
-            return names.inventory();
-        }
-    }
 
     private final Grammar grammar;
     private final Completion completion;
@@ -206,7 +138,9 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Looks at every cluster once, so that the first ask does not wait for class loading, handshakes and logins.
     /// Returns one log sentence per cluster. Open runs are first reported after this.
     public List<String> warmUp() throws InterruptedException {
-        return Observer.firstLooks(rooms.queues(), clock).stream()
+        return Observer.firstLooks(
+                        rooms.queues().stream().map(RunQueue::cluster).toList(), clock)
+                .stream()
                 .map(HealthText::headline)
                 .toList();
     }

@@ -7,6 +7,10 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.RestoreTools;
+import dev.quorate.core.observe.Trials;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
@@ -69,12 +73,12 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
 
     private record Supposed(Repair repair, Optional<Member> member, ClusterState look) {}
 
-    public ClusterState look(Engine.Watched cluster) throws InterruptedException {
+    public ClusterState look(Watched cluster) throws InterruptedException {
         return new Observer(cluster, clock).look(List.of());
     }
 
     /// `lineage` is what the record knows of the cluster's ids, if it can be read.
-    public Result of(Engine.Watched cluster, ClusterState look, Optional<Lineage> lineage) throws InterruptedException {
+    public Result of(Watched cluster, ClusterState look, Optional<Lineage> lineage) throws InterruptedException {
         var seen = lineage.map(look::with).orElse(look);
         var manager = cluster.inventory().manager().or(() -> Asks.manager(seen));
         if (manager.isPresent()) {
@@ -112,7 +116,7 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
         return all;
     }
 
-    private List<Case> tried(Engine.Watched cluster, List<Supposed> all) throws InterruptedException {
+    private List<Case> tried(Watched cluster, List<Supposed> all) throws InterruptedException {
         var tools = new RestoreTools(cluster.hosts());
         var planned = new ArrayList<Planned>();
         for (var one : all) {

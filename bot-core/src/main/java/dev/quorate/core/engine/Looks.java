@@ -4,6 +4,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.observe.DetailedLook;
+import dev.quorate.core.observe.Observer;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;

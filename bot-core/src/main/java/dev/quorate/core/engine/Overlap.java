@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.Machine;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -6,6 +6,9 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +21,7 @@ import java.util.stream.Collectors;
 
 /// Takes the looks that tell whether two entries of the configuration are one etcd.
 public record Overlaps(Clock clock) {
-    public record Looked(Engine.Watched cluster, Overlap.Entry entry) {
+    public record Looked(Watched cluster, Overlap.Entry entry) {
         ClusterName name() {
             return entry.seen().name();
         }
@@ -30,7 +33,7 @@ public record Overlaps(Clock clock) {
         }
     }
 
-    Overlap between(Engine.Watched one, Engine.Watched other) throws InterruptedException {
+    Overlap between(Watched one, Watched other) throws InterruptedException {
         var first = entry(one, new Observer(one, clock).look(List.of()));
         var second = entry(other, new Observer(other, clock).look(List.of()));
         var overlap = Overlap.of(first, second);
@@ -82,7 +85,7 @@ public record Overlaps(Clock clock) {
     }
 
     /// Adds the resolved endpoints to a look.
-    public static Overlap.Entry entry(Engine.Watched cluster, ClusterState seen) throws InterruptedException {
+    public static Overlap.Entry entry(Watched cluster, ClusterState seen) throws InterruptedException {
         var endpoints = cluster.names().configured().endpoints();
         var dns = cluster.names().resolve(endpoints.stream().map(Url::address).toList());
         return new Overlap.Entry(

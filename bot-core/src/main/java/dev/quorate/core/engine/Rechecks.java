@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.RecheckText;
+import dev.quorate.core.observe.Observer;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Drift;

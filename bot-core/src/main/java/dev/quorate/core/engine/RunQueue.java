@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
@@ -27,7 +28,7 @@ final class RunQueue {
     private static final Duration AGAIN = Duration.ofMinutes(1);
 
     private final LastSeen seen;
-    private final Engine.Watched cluster;
+    private final Watched cluster;
     private final Ledger ledger;
     private final ApproverCheck approverCheck;
     private final Store store;
@@ -38,14 +39,14 @@ final class RunQueue {
     private Duration begun;
 
     RunQueue(
-            Engine.Watched cluster,
+            Watched cluster,
             Ledger ledger,
             ApproverCheck approverCheck,
             Store store,
             Clock clock,
             BooleanSupplier goingDown) {
         seen = new LastSeen(cluster.etcd());
-        this.cluster = new Engine.Watched(cluster.names(), seen, cluster.hosts());
+        this.cluster = new Watched(cluster.names(), seen, cluster.hosts());
         this.ledger = ledger;
         this.approverCheck = approverCheck;
         this.store = store;
@@ -58,7 +59,7 @@ final class RunQueue {
         return cluster.inventory().name();
     }
 
-    Engine.Watched cluster() {
+    Watched cluster() {
         return cluster;
     }
 

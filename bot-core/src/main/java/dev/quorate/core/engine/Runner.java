@@ -5,6 +5,9 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.notice.Summary;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.StoredData;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
@@ -35,7 +38,7 @@ final class Runner {
     private final StepRunner steps;
     private final Halts halts;
     private final ApproverCheck approverCheck;
-    private final Engine.Watched cluster;
+    private final Watched cluster;
     private final BooleanSupplier goingDown;
     /// The sequence number of the last event when the plan's supporters were last checked.
     private long passed;
@@ -43,7 +46,7 @@ final class Runner {
     Runner(
             Permit permit,
             RunId run,
-            Engine.Watched cluster,
+            Watched cluster,
             Ledger ledger,
             ApproverCheck approverCheck,
             Spool spool,

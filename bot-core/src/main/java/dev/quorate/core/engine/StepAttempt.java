@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Effects;

@@ -6,6 +6,10 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.notice.SetAsideText;
+import dev.quorate.core.observe.DetailedLook;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Trials;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
@@ -59,13 +63,7 @@ final class StepRunner implements AutoCloseable {
     private Optional<Polling> unready = Optional.empty();
 
     StepRunner(
-            Plan plan,
-            RunId run,
-            Engine.Watched cluster,
-            Ledger ledger,
-            Spool spool,
-            Clock clock,
-            BooleanSupplier goingDown) {
+            Plan plan, RunId run, Watched cluster, Ledger ledger, Spool spool, Clock clock, BooleanSupplier goingDown) {
         this.plan = plan;
         this.run = run;
         this.ledger = ledger;

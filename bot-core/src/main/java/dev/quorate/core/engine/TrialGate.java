@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.observe.Trials;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.plan.Risk;

@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.observe.HostNames;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;

@@ -9,5 +9,9 @@ public enum Detail {
     /// Whether each member that can read through a quorum also accepts a write.
     WRITES,
     /// The hash of what each member holds.
-    HASHES
+    HASHES,
+    /// What explains a member that is down: its log, its host's disk and memory, certificates, the peer ports.
+    CAUSES,
+    /// CAUSES for every member, and a first sample of each one's metrics.
+    VITALS
 }

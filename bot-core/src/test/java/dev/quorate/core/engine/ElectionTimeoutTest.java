@@ -10,6 +10,8 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.ElectionTimeout;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -68,7 +70,7 @@ final class ElectionTimeoutTest {
     private static Duration deadline(Scene scene) {
         var cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
         var etcd = new Waiting();
-        var executor = new ActionExecutor(new Engine.Watched(cluster.inventory(List.of("console:ops")), etcd, cluster));
+        var executor = new ActionExecutor(new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster));
         executor.on(
                 List.of(new Action.RemoveMember(Scene.id(3))),
                 scene.state(),

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
@@ -45,14 +46,14 @@ final class WarmUpTest {
         var together = new CyclicBarrier(4);
         var clusters = List.of("a", "b", "c", "d").stream()
                 .map(name -> new SimulatedCluster(new ClusterName(name), 1, clock))
-                .map(cluster -> new Engine.Watched(
+                .map(cluster -> new Watched(
                         cluster.inventory(List.of("console:ops")),
                         new Slow(cluster, view -> after(together, view)),
                         cluster))
                 .toList();
         var store = new MemoryJournal().store();
-        try (var engine = new Engine(
-                new Engine.Parts(clusters, List.of(), Policy.standard(), new Roster(Map.of()), store, clock))) {
+        try (var engine =
+                new Engine(new Parts(clusters, List.of(), Policy.standard(), new Roster(Map.of()), store, clock))) {
             assertThat(engine.warmUp()).hasSize(4);
         }
         assertThat(together.isBroken()).isFalse();
@@ -70,10 +71,10 @@ final class WarmUpTest {
                             view -> view instanceof EndpointView.Answered one && asked.add(one.endpoint())
                                     ? late(one)
                                     : view);
-                    return new Engine.Watched(cluster.inventory(List.of("console:ops")), cold, cluster);
+                    return new Watched(cluster.inventory(List.of("console:ops")), cold, cluster);
                 })
                 .toList();
-        try (var engine = new Engine(new Engine.Parts(
+        try (var engine = new Engine(new Parts(
                 clusters, List.of(), Policy.standard(), new Roster(Map.of()), new MemoryJournal().store(), clock))) {
             assertThat(engine.warmUp()).hasSize(count).allMatch(line -> line.contains(" is healthy"));
         }

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.engine.BatchRunner;
+import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.Configuration;
 import java.time.Duration;

@@ -4,6 +4,8 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -44,8 +46,8 @@ final class RehearsedBot {
         this.journal = journal;
         var one = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
-        engine = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.cluster().inventory(List.of("console:ops")), cluster, cluster)),
+        engine = new Engine(new Parts(
+                List.of(new Watched(cluster.cluster().inventory(List.of("console:ops")), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two)),
                 new Roster(Map.of(

@@ -14,6 +14,8 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
@@ -59,8 +61,8 @@ final class DiscordStage implements AutoCloseable {
         discord.channel(OPS);
         List.of(ALICE, BOB, NOBODY).forEach(discord::person);
         cluster.wipe(2);
-        engine = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(List.of("discord:" + OPS)), held, held)),
+        engine = new Engine(new Parts(
+                List.of(new Watched(cluster.inventory(List.of("discord:" + OPS)), held, held)),
                 Runbooks.all(),
                 Policy.standard(),
                 roster(),

@@ -4,8 +4,10 @@ import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.engine.RateLimit;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -62,8 +64,8 @@ public final class Scene implements AutoCloseable {
         var watched = clusters.entrySet().stream()
                 .map(entry -> watched(entry.getValue(), rooms.getOrDefault(entry.getKey(), List.of())))
                 .toList();
-        engine = new Engine(new Engine.Parts(
-                watched, Runbooks.all(), Policy.standard(), roster, store, Witness.NOBODY, clock, UNTIRING));
+        engine = new Engine(
+                new Parts(watched, Runbooks.all(), Policy.standard(), roster, store, Witness.NOBODY, clock, UNTIRING));
     }
 
     private static SimulatedCluster cluster(String name, SettableClock clock) {
@@ -78,8 +80,8 @@ public final class Scene implements AutoCloseable {
         return cluster;
     }
 
-    private static Engine.Watched watched(HeldCluster held, List<String> rooms) {
-        return new Engine.Watched(held.cluster().inventory(rooms), held, held);
+    private static Watched watched(HeldCluster held, List<String> rooms) {
+        return new Watched(held.cluster().inventory(rooms), held, held);
     }
 
     public Engine engine() {

@@ -12,6 +12,8 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -59,7 +61,7 @@ final class BotWithBothChats implements AutoCloseable {
                         act,
                         new AtomicInteger()))
                 .toList();
-        engine = new Engine(new Engine.Parts(
+        engine = new Engine(new Parts(
                 clusters.stream().map(BotWithBothChats::watched).toList(),
                 Runbooks.all(),
                 Policy.standard(),
@@ -84,8 +86,8 @@ final class BotWithBothChats implements AutoCloseable {
         start();
     }
 
-    private static Engine.Watched watched(BusyCluster cluster) {
-        return new Engine.Watched(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
+    private static Watched watched(BusyCluster cluster) {
+        return new Watched(cluster.cluster().inventory(cluster.incident().rooms()), cluster, cluster);
     }
 
     private void fill(List<Incident> incidents) {

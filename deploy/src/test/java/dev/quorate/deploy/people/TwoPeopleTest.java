@@ -6,6 +6,8 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -171,8 +173,8 @@ final class TwoPeopleTest {
         cluster.wipe(2);
         var configuration = configuration();
         var rooms = configuration.clusters().getFirst().inventory().rooms();
-        var engine = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(rooms), cluster, cluster)),
+        var engine = new Engine(new Parts(
+                List.of(new Watched(cluster.inventory(rooms), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 configuration.people(),

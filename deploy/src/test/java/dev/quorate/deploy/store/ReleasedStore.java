@@ -5,6 +5,8 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -56,23 +58,23 @@ final class ReleasedStore {
     /// `release` is the folder among the resources.
     static Engine served(String release, Path folder, Store store) throws IOException {
         var clock = new SettableClock(SOON_AFTER);
-        var watched = new ArrayList<Engine.Watched>();
+        var watched = new ArrayList<Watched>();
         for (var name : CLUSTERS) {
             watched.add(watched(release, folder, name, clock));
         }
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var policy = new Policy(Map.of(Risk.CHANGING, two, Risk.DESTRUCTIVE, two, Risk.DISASTER, two));
-        var engine = new Engine(new Engine.Parts(watched, Runbooks.all(), policy, people(), store, clock));
+        var engine = new Engine(new Parts(watched, Runbooks.all(), policy, people(), store, clock));
         engine.connect(List.of(new ScriptedChat("console", "unix"), new Away()));
         engine.recover();
         return engine;
     }
 
-    private static Engine.Watched watched(String release, Path folder, String name, Clock clock) throws IOException {
+    private static Watched watched(String release, Path folder, String name, Clock clock) throws IOException {
         var world = Files.write(folder.resolve(name + ".txt"), bytes(release, name + ".txt"));
         var cluster = SimulatedCluster.keptIn(world, new ClusterName(name), new SimulatedCluster.Size(3, 0, 0), clock);
         var slack = "slack:C0" + name.toUpperCase(Locale.ROOT).replace("-", "");
-        return new Engine.Watched(cluster.inventory(List.of("console:" + name, slack)), cluster, cluster);
+        return new Watched(cluster.inventory(List.of("console:" + name, slack)), cluster, cluster);
     }
 
     private static Roster people() {

@@ -19,6 +19,8 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
@@ -167,7 +169,7 @@ final class ReleasedThreadsTest {
         var people = new HashMap<Account, Person>();
         ALICE.forEach((chat, id) -> people.put(new Account(chat, id), new Person("alice", oncall)));
         BOB.forEach((chat, id) -> people.put(new Account(chat, id), new Person("bob", oncall)));
-        return new Engine(new Engine.Parts(
+        return new Engine(new Parts(
                 List.of(watched("waiting"), watched("halfway")),
                 Runbooks.all(),
                 Policy.standard(),
@@ -176,11 +178,10 @@ final class ReleasedThreadsTest {
                 clock));
     }
 
-    private Engine.Watched watched(String name) throws IOException {
+    private Watched watched(String name) throws IOException {
         var cluster = SimulatedCluster.keptIn(
                 unpacked(name + ".txt", name), new ClusterName(name), new SimulatedCluster.Size(3, 0, 0), clock);
-        return new Engine.Watched(
-                cluster.inventory(List.of("slack:" + IN_SLACK, "discord:" + IN_DISCORD)), cluster, cluster);
+        return new Watched(cluster.inventory(List.of("slack:" + IN_SLACK, "discord:" + IN_DISCORD)), cluster, cluster);
     }
 
     private RemoteChat.Needs needs(Store store, Engine engine) {

@@ -12,6 +12,8 @@ import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -57,9 +59,8 @@ final class StreamingBot {
         simulated.kill(2);
         cluster = new FloodedCluster(simulated, hosts, lines, clock);
         var rule = new Rule(1, ON_CALL, Duration.ofMinutes(15), false, false);
-        engine = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(
-                        simulated.inventory(List.of("console:ops", "slack:" + CHANNEL)), cluster, cluster)),
+        engine = new Engine(new Parts(
+                List.of(new Watched(simulated.inventory(List.of("console:ops", "slack:" + CHANNEL)), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 new Roster(Map.of(

@@ -5,7 +5,9 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
@@ -38,7 +40,7 @@ final class SeveralClustersTest {
     private final SimulatedCluster eu = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
     private final SimulatedCluster us = new SimulatedCluster(new ClusterName("prod-us"), 3, clock);
     private final ScriptedChat chat = new ScriptedChat("console");
-    private final Engine engine = new Engine(new Engine.Parts(
+    private final Engine engine = new Engine(new Parts(
             List.of(watched(eu), watched(us)),
             Runbooks.all(),
             new Policy(Map.of(Risk.CHANGING, RULE, Risk.DESTRUCTIVE, RULE, Risk.DISASTER, RULE)),
@@ -54,8 +56,8 @@ final class SeveralClustersTest {
 
     private static final Rule RULE = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
 
-    private static Engine.Watched watched(SimulatedCluster cluster) {
-        return new Engine.Watched(cluster.inventory(List.of("console:ops")), cluster, cluster);
+    private static Watched watched(SimulatedCluster cluster) {
+        return new Watched(cluster.inventory(List.of("console:ops")), cluster, cluster);
     }
 
     @BeforeEach

@@ -9,8 +9,10 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.Relay;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.engine.StandbyEngine;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Incoming;
@@ -62,8 +64,8 @@ final class SharedChatTest {
 
     private Engine opened() {
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
-        var made = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(List.of("console:ops")), interceptor, interceptor)),
+        var made = new Engine(new Parts(
+                List.of(new Watched(cluster.inventory(List.of("console:ops")), interceptor, interceptor)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 people,

@@ -4,6 +4,8 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
@@ -445,8 +447,8 @@ final class History implements AutoCloseable {
         read = configuration;
         var rule = new Rule(approvals, Set.of("etcd-oncall"), EXPIRES, false, false);
         var interceptor = new ActionInterceptor(cluster, this::saving, this::changing);
-        var made = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(List.copyOf(ROOMS.values())), interceptor, interceptor)),
+        var made = new Engine(new Parts(
+                List.of(new Watched(cluster.inventory(List.copyOf(ROOMS.values())), interceptor, interceptor)),
                 List.of(new MinimalRunbook()),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 read,

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Outbox.Outgoing;
@@ -131,8 +133,8 @@ final class World {
     private SimulatedProcess begun() {
         var made = new SimulatedProcess(
                 this,
-                self -> new Engine(new Engine.Parts(
-                        List.of(new Engine.Watched(
+                self -> new Engine(new Parts(
+                        List.of(new Watched(
                                 cluster.inventory(List.of("slack:C1", "discord:1")),
                                 new FaultyNetwork(this, self),
                                 new FaultyNetwork(this, self))),

@@ -5,7 +5,9 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
@@ -89,8 +91,8 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     private Engine opened() {
-        var watched = new Engine.Watched(cluster.inventory(List.of("console:ops", ROOM)), interceptor, interceptor);
-        var made = new Engine(new Engine.Parts(
+        var watched = new Watched(cluster.inventory(List.of("console:ops", ROOM)), interceptor, interceptor);
+        var made = new Engine(new Parts(
                 watches ? List.of(watched) : List.of(),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),

@@ -3,7 +3,7 @@ package dev.quorate.runbooks.stage;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.engine.Engine;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.HostPort;
@@ -32,7 +32,7 @@ public final class ProbedHosts implements HostPort {
     /// Restarts the bot with such hosts.
     public static ProbedHosts of(RehearsalBot bot) {
         var probed = new ProbedHosts(bot.interceptor);
-        bot.entries = entry -> List.of(new Engine.Watched(entry.inventory(), entry.etcd(), probed));
+        bot.entries = entry -> List.of(new Watched(entry.inventory(), entry.etcd(), probed));
         bot.dieAndReturn();
         return probed;
     }

@@ -8,7 +8,9 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Incoming;
@@ -50,7 +52,7 @@ public final class RehearsalBot implements AutoCloseable {
     public Optional<Distribution> manager = Optional.empty();
 
     /// Makes the entries of the configuration from the cluster. Takes effect at the next start.
-    public Function<Engine.Watched, List<Engine.Watched>> entries = List::of;
+    public Function<Watched, List<Watched>> entries = List::of;
 
     /// The `cluster-id` of the configuration. Takes effect at the next start.
     public Optional<ClusterId> pinned = Optional.empty();
@@ -80,15 +82,15 @@ public final class RehearsalBot implements AutoCloseable {
         engine = open();
     }
 
-    public Engine.Watched watched() {
-        return new Engine.Watched(inventory(), interceptor, interceptor);
+    public Watched watched() {
+        return new Watched(inventory(), interceptor, interceptor);
     }
 
     private Engine open() {
         var on = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
         var destructive = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var disaster = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
-        var made = new Engine(new Engine.Parts(
+        var made = new Engine(new Parts(
                 entries.apply(watched()),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, on, Risk.DESTRUCTIVE, destructive, Risk.DISASTER, disaster)),

@@ -5,7 +5,9 @@ import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
@@ -77,8 +79,8 @@ public final class ThreeChatBot implements AutoCloseable {
 
     private Engine opened(List<String> rooms) {
         var rule = new Rule(approvals, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
-        var made = new Engine(new Engine.Parts(
-                List.of(new Engine.Watched(cluster.inventory(rooms), interceptor, interceptor)),
+        var made = new Engine(new Parts(
+                List.of(new Watched(cluster.inventory(rooms), interceptor, interceptor)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, rule, Risk.DESTRUCTIVE, rule, Risk.DISASTER, rule)),
                 people(),

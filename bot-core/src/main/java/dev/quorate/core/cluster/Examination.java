@@ -1,0 +1,28 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+/// What a look collects only to find causes. A host or an endpoint that was not examined has no entry.
+
+public record Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints) {
+    public static final Examination NONE = new Examination(Map.of(), Map.of());
+
+    public Examination {
+        hosts = Map.copyOf(hosts);
+        endpoints = Map.copyOf(endpoints);
+    }
+
+    public Optional<HostExam> of(Address host) {
+        return Optional.ofNullable(hosts.get(host));
+    }
+
+    public Optional<Vitals> of(Url endpoint) {
+        return Optional.ofNullable(endpoints.get(endpoint));
+    }
+
+    /// Returns the last lines of the log on this host, the oldest first; none if it was not read.
+    public List<LogLine> log(Address host) {
+        return of(host).map(HostExam::log).orElse(List.of());
+    }
+}

@@ -1,0 +1,44 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.port.Witness;
+import java.util.List;
+
+/// Everything the engine needs, supplied by the code that wires the bot.
+public record Parts(
+        List<Watched> clusters,
+        List<Runbook> runbooks,
+        Policy policy,
+        People people,
+        Store store,
+        Witness witness,
+        Clock clock,
+        RateLimit rateLimit) {
+    /// Uses the standard rate limit.
+    public Parts(
+            List<Watched> clusters,
+            List<Runbook> runbooks,
+            Policy policy,
+            People people,
+            Store store,
+            Witness witness,
+            Clock clock) {
+        this(clusters, runbooks, policy, people, store, witness, clock, RateLimit.standard());
+    }
+
+    public Parts {
+        clusters = List.copyOf(clusters);
+        runbooks = List.copyOf(runbooks);
+    }
+
+    /// Without a witness.
+    public Parts(
+            List<Watched> clusters, List<Runbook> runbooks, Policy policy, People people, Store store, Clock clock) {
+        this(clusters, runbooks, policy, people, store, Witness.NOBODY, clock);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.quorate.core.finding;
+
+import dev.quorate.core.cluster.Address;
+import java.util.List;
+import java.util.stream.Stream;
+/// One thing that is wrong. All texts are whole sentences without markup.
+///
+/// - `meaning`: what follows from it for clients and for the data; may be empty
+/// - `cures`: in the order to follow them, the mildest first
+
+public record Finding(
+        Code code,
+        Severity severity,
+        Subject subject,
+        String summary,
+        List<Clue> evidence,
+        String meaning,
+        List<Cure> cures) {
+
+    public Finding {
+        evidence = List.copyOf(evidence);
+        cures = List.copyOf(cures);
+    }
+
+    public Finding shownBy(Clue... more) {
+        return shownBy(List.of(more));
+    }
+
+    public Finding shownBy(List<Clue> more) {
+        var all = Stream.concat(evidence.stream(), more.stream()).toList();
+        return new Finding(code, severity, subject, summary, all, meaning, cures);
+    }
+
+    public Finding meaning(String sentences) {
+        return new Finding(code, severity, subject, summary, evidence, sentences, cures);
+    }
+
+    public Finding curedBy(Cure... more) {
+        return curedBy(List.of(more));
+    }
+
+    public Finding curedBy(List<? extends Cure> more) {
+        var all = Stream.<Cure>concat(cures.stream(), more.stream()).toList();
+        return new Finding(code, severity, subject, summary, evidence, meaning, all);
+    }
+
+    public Finding as(Severity other) {
+        return new Finding(code, other, subject, summary, evidence, meaning, cures);
+    }
+
+    public Layer layer() {
+        return code.layer();
+    }
+
+    public boolean isOn(Address host) {
+        return subject.equals(new Subject.Host(host));
+    }
+
+    /// Whether something is wrong now.
+    public boolean matters() {
+        return severity != Severity.NOTE;
+    }
+}

@@ -1,0 +1,37 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.port.HostPort;
+import java.time.Duration;
+import java.util.List;
+
+/// Reads how far the data goes that lies set aside on the hosts. It may be the furthest there is, and clients may have
+/// seen its revisions.
+public record AsideCopies(HostPort hosts) {
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    /// Only without a quorum: plans for a cluster that serves do not choose among copies.
+    public ClusterState in(ClusterState seen) throws InterruptedException {
+        return seen.health() instanceof ClusterHealth.NoQuorum
+                ? seen.beside(BatchRunner.each(seen.hosts(), host -> on(host, seen.aside())).stream()
+                        .flatMap(List::stream)
+                        .toList())
+                : seen;
+    }
+
+    private List<AsideCopy> on(HostView host, List<AsideCopy> known) {
+        return KeptCopies.pathsOn(host).stream()
+                .flatMap(path -> known.stream()
+                        .filter(copy -> copy.host().equals(host.address())
+                                && copy.path().equals(path))
+                        .findFirst()
+                        .or(() -> hosts.readSetAside(host.address(), path, DEADLINE)
+                                .map(stored -> new AsideCopy(host.address(), path, stored.revision())))
+                        .stream())
+                .toList();
+    }
+}

@@ -1,0 +1,42 @@
+package dev.quorate.core.observe;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/// Works on many clusters, a few at a time. All at once, they would make each other miss their deadlines.
+public final class BatchRunner {
+    private static final int AT_ONCE = 3;
+
+    /// Work that takes longer is waiting for a dead host and needs no CPU.
+    private static final int BUSY_SECONDS = 2;
+
+    private BatchRunner() {}
+
+    public interface Work<T, R> {
+        R on(T one) throws InterruptedException;
+    }
+
+    /// The results in the order of `all`.
+    public static <T, R> List<R> each(Collection<T> all, Work<T, R> work) throws InterruptedException {
+        var free = new Semaphore(AT_ONCE);
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var begun = new ArrayList<Future<R>>();
+            for (var one : all) {
+                var taken = free.tryAcquire(BUSY_SECONDS, TimeUnit.SECONDS) ? 1 : 0;
+                begun.add(threads.submit(() -> {
+                    try {
+                        return work.on(one);
+                    } finally {
+                        free.release(taken);
+                    }
+                }));
+            }
+            return Observer.all(begun);
+        }
+    }
+}

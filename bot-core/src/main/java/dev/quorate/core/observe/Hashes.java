@@ -1,0 +1,151 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Executors;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Asks the healthy voters for the hash of their data, one at a time and the leader last, because a member applies
+/// nothing while it hashes. If a compaction comes between them, all are asked again at once.
+public record Hashes(Watched cluster, Clock clock) {
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    /// The read rate of a slow disk.
+    private static final long BYTES_A_SECOND = 16 * 1024 * 1024;
+
+    /// How often to ask a member that lags briefly, or members of etcd 2, which only hash their current state.
+    private static final int TRIES = 10;
+    private static final Duration BETWEEN = Duration.ofMillis(100);
+    private static final int AFTER_COMPACTION = 3;
+
+    /// The same look with the hashes, at the highest revision that any member had.
+    ClusterState in(ClusterState seen) throws InterruptedException {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return seen;
+        }
+        var members = MemberData.of(seen, health).stream()
+                .sorted(Comparator.comparing(
+                        (MemberData one) -> one.member().id().equals(health.leader())))
+                .toList();
+        return members.size() < 2 ? seen : seen.with(hashes(seen, members));
+    }
+
+    /// Prepares the look for planning. Adds hashes if etcd reports corruption, or if the runbook asks for them and
+    /// every voter is healthy.
+    public ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
+        return seen.health() instanceof ClusterHealth.Clear health
+                        && (health.isCorrupt()
+                                || (runbook.details().contains(Detail.HASHES)
+                                        && health.quorum().healthy()
+                                                == health.quorum().voters()))
+                ? in(seen)
+                : seen;
+    }
+
+    private Map<MemberId, DataHash> hashes(ClusterState seen, List<MemberData> members) throws InterruptedException {
+        var furthest = MemberData.furthest(members).orElseThrow();
+        var lacking = members.stream().filter(one -> one.lacks(furthest)).toList();
+        if (!lacking.isEmpty()) {
+            // These members will never reach the highest revision, but may agree with each other.
+            var common = lacking.stream().mapToLong(MemberData::revision).min().orElse(0);
+            return hashes(seen, members, one -> lacking.contains(one) ? common : furthest.revision());
+        }
+        var told = hashes(seen, members, _ -> furthest.revision());
+        for (var tries = 0; tries < AFTER_COMPACTION && isOvertaken(told); tries++) {
+            told = atOnce(members, newest(members.getLast()).orElse(furthest.revision()));
+        }
+        for (var tries = 1; tries < TRIES && revisions(told).size() > 1; tries++) {
+            var newest = revisions(told).last();
+            told = hashes(seen, members, _ -> newest);
+        }
+        return told;
+    }
+
+    private Map<MemberId, DataHash> hashes(
+            ClusterState seen, List<MemberData> members, ToLongFunction<MemberData> revision)
+            throws InterruptedException {
+        var told = new HashMap<MemberId, DataHash>();
+        for (var one : members) {
+            readAhead(seen, one);
+            told.put(one.member().id(), hash(one, revision.applyAsLong(one)));
+        }
+        return told;
+    }
+
+    /// Checks whether a compaction has removed the revision, or has run between two members' turns.
+    private static boolean isOvertaken(Map<MemberId, DataHash> told) {
+        var compactions = told.values().stream()
+                .flatMap(hash ->
+                        hash instanceof DataHash.Hashed hashed ? Stream.of(hashed.compactRevision()) : Stream.empty())
+                .distinct();
+        return told.containsValue(new DataHash.Compacted()) || compactions.count() > 1;
+    }
+
+    /// Any later revision includes the writes of the look as well.
+    private Optional<Long> newest(MemberData one) {
+        return cluster.etcd().look(one.endpoint(), DEADLINE) instanceof EndpointView.Answered answered
+                        && answered.reading() instanceof EndpointView.Current current
+                ? Optional.of(current.revision())
+                : Optional.empty();
+    }
+
+    /// A hash that has begun is not disturbed by a compaction, so this works however often the cluster compacts.
+    private Map<MemberId, DataHash> atOnce(List<MemberData> members, long revision) throws InterruptedException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var asked = members.stream()
+                    .map(one -> threads.submit(() -> Map.entry(one.member().id(), hash(one, revision))))
+                    .toList();
+            return Observer.all(asked).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        }
+    }
+
+    /// etcd reads uncached data page by page. Its host reads the whole file in one pass, several times as fast.
+    private void readAhead(ClusterState seen, MemberData one) {
+        var host = one.endpoint().address();
+        if (one.bytes() > EtcdPort.LARGE_BYTES) {
+            seen.facts(host)
+                    .flatMap(HostView.Facts::data)
+                    .ifPresent(data -> cluster.hosts().readAhead(host, data.path(), deadline(one)));
+        }
+    }
+
+    private static Duration deadline(MemberData one) {
+        return DEADLINE.plusSeconds(one.bytes() / BYTES_A_SECOND);
+    }
+
+    private DataHash hash(MemberData one, long revision) throws InterruptedException {
+        var deadline = deadline(one);
+        var hash = cluster.etcd().hash(one.endpoint(), revision, deadline);
+        for (var tries = 1; hash instanceof DataHash.Behind && tries < TRIES; tries++) {
+            clock.pause(BETWEEN);
+            hash = cluster.etcd().hash(one.endpoint(), revision, deadline);
+        }
+        return hash;
+    }
+
+    /// Members of etcd 2 hash what they have now, which may be more than was asked for.
+    private static SortedSet<Long> revisions(Map<MemberId, DataHash> told) {
+        return told.values().stream()
+                .filter(DataHash.Hashed.class::isInstance)
+                .map(hash -> ((DataHash.Hashed) hash).revision())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

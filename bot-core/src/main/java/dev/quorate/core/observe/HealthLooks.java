@@ -1,0 +1,87 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.MemberData;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Takes the looks for `health`. They compare the members' data hashes only if no client would notice: the database
+/// must be small, and hashing is not repeated within a minute unless the members change.
+public final class HealthLooks {
+    /// Hashing a larger database holds up a member's writes for longer than a slow disk does (HashCostTest).
+    private static final long MOST_BYTES = 64L << 20;
+
+    private static final Duration AGAIN = Duration.ofMinutes(1);
+
+    private final UnaryOperator<ClusterState> furthest;
+    private final Clock clock;
+    private final Map<ClusterName, Known> known = new ConcurrentHashMap<>();
+
+    /// Hashes that were equal, and when they were asked for.
+    private record Known(Map<MemberId, DataHash> hashes, Duration at) {}
+
+    /// `furthest` adds how far earlier looks saw the data go.
+    public HealthLooks(UnaryOperator<ClusterState> furthest, Clock clock) {
+        this.furthest = furthest;
+        this.clock = clock;
+    }
+
+    public ClusterState at(Watched cluster) throws InterruptedException {
+        var read = furthest.apply(new StoredData(cluster, clock).in(new Observer(cluster, clock).look(List.of())));
+        var seen = new PeerPorts(new Trials(cluster.etcd(), cluster.hosts())).in(read);
+        return seen.health() instanceof ClusterHealth.Clear health ? compared(cluster, seen, health) : seen;
+    }
+
+    private ClusterState compared(Watched cluster, ClusterState seen, ClusterHealth.Clear health)
+            throws InterruptedException {
+        var members = MemberData.of(seen, health);
+        // While the alarm is raised etcd takes no writes, so nobody waits for a hash.
+        if (!health.isCorrupt()) {
+            if (health.isAll(Generation.V2)) {
+                return without(seen, members, "the keys of etcd 2 are only read at the end of a plan");
+            }
+            var most = members.stream().mapToLong(MemberData::bytes).max().orElse(0);
+            if (most > MOST_BYTES) {
+                return without(
+                        seen, members, (most >> 20) + " MiB are in use, and writes wait while a member hashes them");
+            }
+            var before = known.get(seen.name());
+            if (before != null && isStillGood(before, members)) {
+                return seen.with(before.hashes());
+            }
+        }
+        var hashed = new Hashes(cluster, clock).in(seen);
+        if (DataComparison.of(hashed, health) instanceof DataComparison.Equal) {
+            known.put(seen.name(), new Known(hashed.hashes(), clock.elapsed()));
+        }
+        return hashed;
+    }
+
+    private boolean isStillGood(Known before, List<MemberData> members) {
+        return clock.elapsed().compareTo(before.at().plus(AGAIN)) < 0
+                && before.hashes().keySet().equals(ids(members));
+    }
+
+    private static Set<MemberId> ids(List<MemberData> members) {
+        return members.stream().map(one -> one.member().id()).collect(Collectors.toSet());
+    }
+
+    private static ClusterState without(ClusterState seen, List<MemberData> members, String why) {
+        var none = new HashMap<MemberId, DataHash>();
+        members.forEach(one -> none.put(one.member().id(), new DataHash.Unable(why)));
+        return seen.with(none);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads the data of members that run but do not answer. A majority of empty members may be outvoting such a member,
+/// or it may be well, and hidden only from the bot.
+///
+/// Without a quorum there is no cluster to ask afterwards, so all are read twice. If nothing has grown in between, the
+/// readings were all true at one moment and can be compared. If something has, there is a quorum after all.
+record InUse(HostPort hosts) {
+    private static final Duration READING = Duration.ofSeconds(20);
+
+    ClusterState in(ClusterState seen) throws InterruptedException {
+        var silent = seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> isSilent(host, seen))
+                .toList();
+        var first = readAll(silent, seen);
+        var second = seen.health() instanceof ClusterHealth.NoQuorum ? readAll(silent, seen) : first;
+        var closer = seen;
+        for (var at = 0; at < silent.size(); at++) {
+            closer = with(closer, silent.get(at), first.get(at), second.get(at));
+        }
+        return closer;
+    }
+
+    ClusterState on(Address host, ClusterState seen) {
+        var read = isSilent(host, seen) ? read(host, seen) : Optional.<LogRead.Read>empty();
+        return with(seen, host, read, read);
+    }
+
+    private List<Optional<LogRead.Read>> readAll(List<Address> silent, ClusterState seen) throws InterruptedException {
+        return silent.isEmpty() ? List.of() : BatchRunner.each(silent, host -> read(host, seen));
+    }
+
+    private Optional<LogRead.Read> read(Address host, ClusterState seen) {
+        return data(host, seen)
+                .flatMap(data -> hosts.readLogInUse(host, data.path(), READING) instanceof LogRead.Read read
+                        ? Optional.of(read)
+                        : Optional.empty());
+    }
+
+    /// Without a quorum only the database is reported, because log ends then decide which member may continue.
+    private static ClusterState with(
+            ClusterState seen, Address host, Optional<LogRead.Read> first, Optional<LogRead.Read> second) {
+        if (first.isEmpty() || second.isEmpty()) {
+            return seen;
+        }
+        var end = Optional.of(second.get().end()).filter(_ -> seen.health() instanceof ClusterHealth.Clear);
+        var database =
+                second.get().database().map(stored -> hasGrown(first.get(), second.get()) ? stored.grown() : stored);
+        return StoredData.changed(seen, host, data -> data.with(end, database));
+    }
+
+    private static boolean hasGrown(LogRead.Read first, LogRead.Read second) {
+        return second.end().commit() > first.end().commit()
+                || second.database().map(DatabaseEnd::revision).orElse(0L)
+                        > first.database().map(DatabaseEnd::revision).orElse(Long.MAX_VALUE);
+    }
+
+    private static boolean isSilent(Address host, ClusterState seen) {
+        return seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
+                && data(host, seen)
+                        .filter(data -> data.end().isEmpty() && data.database().isEmpty() && !data.damaged())
+                        .flatMap(HostView.DataDirectory::wal)
+                        .filter(log -> seen.answeringAs(log.member()).isEmpty())
+                        .isPresent();
+    }
+
+    private static Optional<HostView.DataDirectory> data(Address host, ClusterState seen) {
+        return seen.facts(host).flatMap(HostView.Facts::data);
+    }
+}

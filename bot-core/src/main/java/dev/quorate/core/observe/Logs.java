@@ -1,0 +1,81 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/// Reads how far the data of stopped members goes. Without a quorum, this decides which member may continue. With a
+/// healthy majority, it shows whether that majority has everything that a stopped member has.
+public record Logs(HostPort hosts) {
+    private static final Duration DEADLINE = Duration.ofSeconds(20);
+
+    /// Adds to the look the end of each stopped member's log.
+    ClusterState in(ClusterState seen) throws InterruptedException {
+        if (seen.health() instanceof ClusterHealth.Blind
+                || seen.hosts().stream().noneMatch(host -> stopped(host).isPresent())) {
+            return seen;
+        }
+        var isLost = seen.health() instanceof ClusterHealth.NoQuorum;
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var views = new ArrayList<Future<HostView>>();
+            seen.hosts().forEach(host -> views.add(threads.submit(() -> isLost ? withEnd(host) : withEndIfRead(host))));
+            var hosts = new ArrayList<HostView>();
+            for (var view : views) {
+                hosts.add(view.get());
+            }
+            return new ClusterState(seen.name(), seen.at(), seen.endpoints(), hosts, seen.snapshots(), seen.hashes());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a log may be unreadable only by saying so", e.getCause());
+        }
+    }
+
+    /// The same look, with the end of the log on this one host, if its member is stopped and the log can be read.
+    ClusterState on(Address host, ClusterState seen) {
+        return seen.host(host).map(view -> seen.with(withEndIfRead(view))).orElse(seen);
+    }
+
+    private HostView withEndIfRead(HostView view) {
+        return stopped(view).flatMap(data -> read(view, data)).orElse(view);
+    }
+
+    private HostView withEnd(HostView view) {
+        return stopped(view).map(data -> withEnd(view, data)).orElse(view);
+    }
+
+    /// The data of a member that does not run.
+    private static Optional<HostView.DataDirectory> stopped(HostView host) {
+        return host.unit()
+                .filter(unit -> !unit.running())
+                .flatMap(_ -> host.seen())
+                .flatMap(HostView.Facts::data)
+                .filter(data -> data.wal().isPresent());
+    }
+
+    /// An unreadable log may be in use again, because systemd restarts an etcd that finds no quorum. So this looks at
+    /// the host again: a member that is neither up nor readable counts as lost.
+    private HostView withEnd(HostView view, HostView.DataDirectory data) {
+        return read(view, data).orElseGet(() -> hosts.look(view.address(), Optional.empty(), DEADLINE));
+    }
+
+    private Optional<HostView> read(HostView view, HostView.DataDirectory data) {
+        return switch (hosts.readLog(view.address(), data.path(), DEADLINE)) {
+            case LogRead.Read(var end, var database) -> Optional.of(with(view, data.with(Optional.of(end), database)));
+            case LogRead.Damaged(_, var database) -> Optional.of(with(view, data.damaged(database)));
+            case LogRead.NotRead _ -> Optional.empty();
+        };
+    }
+
+    private static HostView with(HostView view, HostView.DataDirectory data) {
+        return new HostView.Reached(
+                view.address(), view.evidence(), view.seen().orElseThrow().with(data));
+    }
+}

@@ -1,0 +1,68 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Takes endpoints under the members' names, and dials the configured ones.
+public record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
+    @Override
+    public EndpointView look(Url endpoint, Duration deadline) {
+        return switch (etcd.look(names.dialed(endpoint), deadline)) {
+            case EndpointView.Answered view ->
+                new EndpointView.Answered(endpoint, view.evidence(), view.status(), view.reading());
+            case EndpointView.Silent view ->
+                new EndpointView.Silent(endpoint, view.evidence(), view.kind(), view.why());
+        };
+    }
+
+    @Override
+    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        return etcd.hash(names.dialed(endpoint), revision, deadline);
+    }
+
+    @Override
+    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        return etcd.has(change, names.dialed(endpoint), deadline);
+    }
+
+    @Override
+    public StoredMembers members(Url endpoint, Duration deadline) {
+        return etcd.members(names.dialed(endpoint), deadline);
+    }
+
+    @Override
+    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+        return etcd.mayAdminister(names.dialed(endpoint), deadline);
+    }
+
+    @Override
+    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        return etcd.call(call, names.dialed(via), deadline);
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return etcd.save(call, names.dialed(via), still, transfer);
+    }
+
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return etcd.isIntact(snapshot);
+    }
+
+    @Override
+    public List<Snapshot> snapshots() {
+        return etcd.snapshots();
+    }
+}

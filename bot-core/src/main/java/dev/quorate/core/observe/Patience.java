@@ -1,0 +1,153 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+
+/// Asks endpoints and hosts, and decides how long to wait for them. A refused connection is an answer. A timeout is
+/// none: the member may have stalled for a moment, or the bot itself. So only a second one counts.
+record Patience(Watched cluster, Clock clock, ExecutorService threads) {
+    private static final Duration ENDPOINT = Duration.ofSeconds(2);
+    private static final Duration HOST = Duration.ofSeconds(5);
+    private static final Duration AT_LAST = Duration.ofSeconds(6);
+    /// For what is known to be silent. It leaves time to post a plan within two seconds.
+    private static final Duration BRIEFLY = Duration.ofMillis(1500);
+
+    private static final Set<HostView.Obstacle> AWAY = Set.of(HostView.Obstacle.TIMEOUT, HostView.Obstacle.UNREACHABLE);
+    private static final Set<EndpointView.Silence> NO_LIFE =
+            Set.of(EndpointView.Silence.TIMEOUT, EndpointView.Silence.OTHER);
+
+    /// If one endpoint is late, all are asked again, so that the views are of one moment.
+    List<EndpointView> ask(List<Url> endpoints) throws InterruptedException {
+        var known = cluster.silences().endpoints;
+        var first = askOnce(endpoints);
+        var doubtful = first.stream()
+                .filter(view -> isLate(view, first) && !known.has(view.endpoint(), clock.elapsed()))
+                .map(EndpointView::endpoint)
+                .toList();
+        var views = doubtful.isEmpty() ? first : better(first, askOnce(endpoints));
+        // If all are late, the cause may well be the bot's: it has just started, or its machine is overloaded.
+        var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
+        for (var view : views) {
+            if (!isLate(view, views)) {
+                known.end(view.endpoint());
+            } else if (anyInTime && doubtful.contains(view.endpoint())) {
+                known.prove(view.endpoint(), clock.elapsed());
+            }
+        }
+        return views;
+    }
+
+    /// Asks with a long deadline, and returns whether any of them answers. Those are no longer known as silent.
+    boolean answerAtLast(List<Url> endpoints) throws InterruptedException {
+        var asked = endpoints.stream()
+                .map(endpoint -> threads.submit(() -> cluster.etcd().look(endpoint, AT_LAST)))
+                .toList();
+        var answering = Observer.all(asked).stream()
+                .filter(EndpointView.Answered.class::isInstance)
+                .toList();
+        answering.forEach(view -> cluster.silences().endpoints.end(view.endpoint()));
+        return !answering.isEmpty();
+    }
+
+    private List<EndpointView> askOnce(List<Url> endpoints) throws InterruptedException {
+        var asked = new ArrayList<Future<EndpointView>>();
+        for (var endpoint : endpoints) {
+            var deadline = cluster.silences().endpoints.has(endpoint, clock.elapsed()) ? BRIEFLY : ENDPOINT;
+            asked.add(threads.submit(() -> cluster.etcd().look(endpoint, deadline)));
+        }
+        return Observer.all(asked);
+    }
+
+    /// An endpoint that is late only at the second try keeps its first answer.
+    private static List<EndpointView> better(List<EndpointView> first, List<EndpointView> second) {
+        var views = new ArrayList<EndpointView>();
+        for (var index = 0; index < first.size(); index++) {
+            var onlyNow = isLate(second.get(index), second) && !isLate(first.get(index), first);
+            views.add((onlyNow ? first : second).get(index));
+        }
+        return views;
+    }
+
+    /// A voter is late too if it has a leader and does not read, while another one proves that there is a quorum.
+    private static boolean isLate(EndpointView view, List<EndpointView> all) {
+        return switch (view) {
+            case EndpointView.Silent silent -> silent.kind() == EndpointView.Silence.TIMEOUT;
+            case EndpointView.Answered answered ->
+                !answered.status().learner()
+                        && !answered.status().leader().equals(MemberId.NOBODY)
+                        && !reads(answered)
+                        && all.stream().anyMatch(Patience::reads);
+        };
+    }
+
+    private static boolean reads(EndpointView view) {
+        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
+    }
+
+    /// A visit that is under way while the endpoints are asked.
+    record Visit(Address host, Optional<HostFocus> focus, boolean brief, Future<HostView> view) {}
+
+    Visit visit(Address host, Optional<HostFocus> focus) {
+        var brief = cluster.silences().hosts.has(host, clock.elapsed());
+        return new Visit(
+                host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, brief ? BRIEFLY : HOST)));
+    }
+
+    /// Waits for the visits. A host that was not reached in time, although its endpoint shows life, is visited again.
+    List<HostView> end(List<Visit> visits, List<EndpointView> endpoints) throws InterruptedException {
+        var views = new ArrayList<Future<HostView>>();
+        for (var visit : visits) {
+            views.add(threads.submit(() -> end(visit, endpoints)));
+        }
+        return Observer.all(views);
+    }
+
+    private HostView end(Visit visit, List<EndpointView> endpoints) throws InterruptedException {
+        var host = visit.host();
+        var known = cluster.silences();
+        var view = Observer.all(List.of(visit.view())).getFirst();
+        if (!isAway(view)) {
+            known.hosts.end(host);
+            known.logins.end(host);
+            return view;
+        }
+        if (isSilent(host, endpoints)) {
+            if (!visit.brief() && endpoints.stream().anyMatch(one -> !isLate(one, endpoints))) {
+                known.hosts.prove(host, clock.elapsed());
+            }
+            return view;
+        }
+        known.hosts.end(host);
+        if (!visit.brief() && known.logins.has(host, clock.elapsed())) {
+            return view;
+        }
+        var second = cluster.hosts().look(host, visit.focus(), HOST);
+        if (isAway(second)) {
+            known.logins.prove(host, clock.elapsed());
+        }
+        return second;
+    }
+
+    private static boolean isAway(HostView view) {
+        return view instanceof HostView.Unreached unreached && AWAY.contains(unreached.obstacle());
+    }
+
+    private static boolean isSilent(Address host, List<EndpointView> endpoints) {
+        return endpoints.stream()
+                .anyMatch(view -> view.endpoint().address().equals(host)
+                        && view instanceof EndpointView.Silent silent
+                        && NO_LIFE.contains(silent.kind()));
+    }
+}

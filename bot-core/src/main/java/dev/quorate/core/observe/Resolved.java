@@ -1,0 +1,52 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/// What the resolver answered, and what follows from that for two names. Pure.
+public record Resolved(Map<Address, Set<Address>> addresses) {
+    static final Resolved NOTHING = new Resolved(Map.of());
+
+    public Resolved {
+        addresses = Map.copyOf(addresses);
+    }
+
+    /// Whether they are spelled alike or share an IP address.
+    boolean areOne(Address one, Address other) {
+        return spelling(one).equals(spelling(other)) || !Collections.disjoint(of(one), of(other));
+    }
+
+    /// Whether both resolve, and to different addresses. One machine can still have both.
+    boolean differ(Address one, Address other) {
+        return !of(one).isEmpty() && !of(other).isEmpty() && !areOne(one, other);
+    }
+
+    /// Whether one is the other without its domain, as `node2` and `node2.example.com` are.
+    boolean isShortFor(Address one, Address other) {
+        return !isNumeric(one)
+                && !isNumeric(other)
+                && !differ(one, other)
+                && (spelling(one).startsWith(spelling(other) + ".")
+                        || spelling(other).startsWith(spelling(one) + "."));
+    }
+
+    static boolean isNumeric(Address address) {
+        return address.value().matches("[0-9.]+|.*:.*");
+    }
+
+    /// Whether the name means another machine wherever it is read.
+    static boolean isLocal(Address address) {
+        return spelling(address).matches("localhost|127\\.[0-9.]+|0\\.0\\.0\\.0|::1?");
+    }
+
+    public Set<Address> of(Address name) {
+        return addresses.getOrDefault(name, Set.of());
+    }
+
+    private static String spelling(Address address) {
+        return address.value().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+    }
+}

@@ -1,0 +1,142 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.AsideCopy;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Reads the data of members that do not answer, and then asks the cluster what [Copies] needs to compare it. The order
+/// matters: files that are read after the cluster are ahead of it whenever a client writes.
+public record StoredData(Watched cluster, Clock clock) {
+    private static final Duration READING = Duration.ofSeconds(10);
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    /// A member reports its log index before its linearizable read, so only its second answer is sure to have all
+    /// that was committed before the first.
+    private static final int ASKS = 2;
+
+    /// Adds the stored data of all hosts to the look.
+    public ClusterState in(ClusterState seen) throws InterruptedException {
+        var read = new InUse(cluster.hosts()).in(new Logs(cluster.hosts()).in(seen));
+        var hosts = read.hosts().stream().map(HostView::address).toList();
+        var compared = compared(hosts, read);
+        return compared.beside(compared.hosts().stream()
+                .flatMap(host -> stranded(host, compared))
+                .toList());
+    }
+
+    /// Reads what undone lone starts have left on this host, and keeps what may hold writes of its own.
+    private Stream<AsideCopy> stranded(HostView host, ClusterState seen) {
+        var own = host.seen().flatMap(HostView.Facts::data).flatMap(DataDirectory::database);
+        return KeptCopies.pathsOn(host).stream()
+                .filter(path -> path.endsWith(KeptCopies.LONE))
+                .flatMap(path -> {
+                    var stored = cluster.hosts().readSetAside(host.address(), path, READING);
+                    return stored.filter(copy -> isKept(copy, own, seen)).isPresent()
+                            ? Stream.empty()
+                            : Stream.of(new AsideCopy(
+                                    host.address(),
+                                    path,
+                                    stored.map(DatabaseEnd::revision).orElse(0L),
+                                    true));
+                });
+    }
+
+    private boolean isKept(DatabaseEnd copy, Optional<DatabaseEnd> own, ClusterState seen) {
+        return copy.revision() <= 1
+                || own.filter(used -> used.revision() == copy.revision()
+                                && used.newest().equals(copy.newest()))
+                        .isPresent()
+                || compared(copy, seen).shared() == Shared.YES;
+    }
+
+    /// Adds the stored data of one host to the look.
+    ClusterState on(Address host, ClusterState seen) {
+        return compared(List.of(host), new InUse(cluster.hosts()).on(host, new Logs(cluster.hosts()).on(host, seen)));
+    }
+
+    private ClusterState compared(List<Address> hosts, ClusterState read) {
+        var seen = read;
+        for (var host : hosts) {
+            seen = dated(host, seen);
+        }
+        for (var asks = 0; asks < ASKS && seemsBehind(seen); asks++) {
+            seen = askedAgain(seen);
+        }
+        var asked = seen;
+        for (var host : hosts) {
+            seen = changed(seen, host, data -> compared(data, asked));
+        }
+        return seen;
+    }
+
+    /// The view of a host whose files were read is as young as that reading.
+    private ClusterState dated(Address host, ClusterState seen) {
+        return seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)
+                        && facts.data()
+                                .filter(data -> data.end().isPresent()
+                                        || data.database().isPresent())
+                                .isPresent()
+                ? seen.with(new HostView.Reached(
+                        host, new Evidence(clock.now(), evidence.source(), evidence.took()), facts))
+                : seen;
+    }
+
+    private static boolean seemsBehind(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health && new Copies(seen, health).seemsBehind();
+    }
+
+    /// Asks only the members that had a current answer, so that a silent one costs no second deadline. If the answers
+    /// are not clear, the old ones stay, and their age keeps them from being compared.
+    private ClusterState askedAgain(ClusterState seen) {
+        var again = seen.with(seen.endpoints().stream()
+                        .map(view -> isCurrent(view) ? cluster.etcd().look(view.endpoint(), DEADLINE) : view)
+                        .toList())
+                .with(seen.before());
+        return again.health() instanceof ClusterHealth.Clear ? again : seen;
+    }
+
+    private static boolean isCurrent(EndpointView view) {
+        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
+    }
+
+    private DataDirectory compared(DataDirectory data, ClusterState seen) {
+        var database = data.database().map(stored -> compared(stored, seen));
+        return data.damaged() ? data.damaged(database) : data.with(data.end(), database);
+    }
+
+    /// Two histories may have the same revisions, so the cluster is asked whether it has the copy's newest change.
+    private DatabaseEnd compared(DatabaseEnd stored, ClusterState seen) {
+        return stored.newest()
+                .filter(newest ->
+                        seen.health() instanceof ClusterHealth.Clear health && newest.revision() <= health.revision())
+                .flatMap(newest -> seen.answered().stream()
+                        .filter(StoredData::isCurrent)
+                        .max(Comparator.comparingLong(view -> ((EndpointView.Current) view.reading()).revision()))
+                        .map(view -> stored.with(cluster.etcd().has(newest, view.endpoint(), DEADLINE))))
+                .orElse(stored);
+    }
+
+    static ClusterState changed(ClusterState seen, Address host, UnaryOperator<DataDirectory> change) {
+        return seen.host(host).orElse(null) instanceof HostView.Reached(_, var evidence, var facts)
+                ? facts.data()
+                        .map(data -> seen.with(new HostView.Reached(host, evidence, facts.with(change.apply(data)))))
+                        .orElse(seen)
+                : seen;
+    }
+}

@@ -1,0 +1,79 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.plan.Trial;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.HostPort;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+
+/// Tries the needs of plans on the real hosts and at etcd, changing nothing: one visit to each host, all in parallel.
+public record Trials(EtcdPort etcd, HostPort hosts) {
+    /// Enough to start a container for a tool.
+    private static final Duration HOST = Duration.ofSeconds(20);
+
+    private static final Duration ENDPOINT = Duration.ofSeconds(3);
+
+    /// Tries the needs of the steps from number `first` on.
+    public Readiness of(Plan plan, int first, ClusterState seen) throws InterruptedException {
+        return of(List.of(new Trial(plan, first, seen))).getFirst();
+    }
+
+    /// Returns the result of each trial, and tries only once what they share. Whatever stands in the way is tried a
+    /// second time, so that one lost packet refuses no plan.
+    public List<Readiness> of(List<Trial> trials) throws InterruptedException {
+        var results = once(trials);
+        return results.stream().allMatch(Readiness::isReady) ? results : once(trials);
+    }
+
+    private List<Readiness> once(List<Trial> trials) throws InterruptedException {
+        var results =
+                probe(trials.stream().flatMap(trial -> trial.probes().stream()).toList());
+        var denials = denials(trials);
+        return trials.stream()
+                .map(trial -> trial.judge(results, trial.administration().map(denials::get), damaged(trial)))
+                .toList();
+    }
+
+    Map<Probe, Probe.Result> probe(List<Probe> probes) throws InterruptedException {
+        var byHost = probes.stream()
+                .distinct()
+                .collect(Collectors.groupingBy(Probe::host, TreeMap::new, Collectors.toList()));
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<Map<Probe, Probe.Result>>> visits = byHost.entrySet().stream()
+                    .map(host -> threads.submit(() -> hosts.probe(host.getKey(), host.getValue(), HOST)))
+                    .toList();
+            var results = new HashMap<Probe, Probe.Result>();
+            Observer.all(visits).forEach(results::putAll);
+            return results;
+        }
+    }
+
+    /// A drill may suppose a snapshot that is not there.
+    private Optional<Snapshot> damaged(Trial trial) {
+        return trial.snapshot().filter(snapshot -> etcd.snapshots().contains(snapshot) && !etcd.isIntact(snapshot));
+    }
+
+    private Map<Url, String> denials(Collection<Trial> trials) {
+        var denials = new HashMap<Url, String>();
+        trials.stream()
+                .map(Trial::administration)
+                .flatMap(Optional::stream)
+                .distinct()
+                .forEach(leader -> etcd.mayAdminister(leader, ENDPOINT).ifPresent(why -> denials.put(leader, why)));
+        return denials;
+    }
+}

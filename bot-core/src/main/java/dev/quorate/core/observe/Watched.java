@@ -1,0 +1,29 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.Resolver;
+import java.util.Optional;
+
+/// One cluster and the ports that reach it, under the names that its members have for their hosts.
+public record Watched(HostNames names, EtcdPort etcd, HostPort hosts, Silences silences) {
+    public Watched(HostNames names, EtcdPort etcd, HostPort hosts) {
+        this(names, etcd, hosts, new Silences());
+    }
+
+    /// For a cluster whose inventory has the members' names already.
+    public Watched(Inventory inventory, EtcdPort etcd, HostPort hosts) {
+        this(new HostNames(inventory, hosts, Optional.empty()), etcd, hosts);
+    }
+
+    /// For a configured cluster, whose ports dial the configured names.
+    public static Watched of(Inventory configured, EtcdPort etcd, HostPort hosts, Resolver resolver) {
+        var names = new HostNames(configured, hosts, Optional.of(resolver));
+        return new Watched(names, new NamedEtcd(etcd, names), hosts);
+    }
+
+    public Inventory inventory() {
+        return names.inventory();
+    }
+}

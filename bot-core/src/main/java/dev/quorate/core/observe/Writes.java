@@ -1,0 +1,44 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+
+/// Tries a write on each member that can read through a quorum. A member that accepts no write is unhealthy.
+record Writes(EtcdPort etcd) {
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    ClusterState in(ClusterState seen) {
+        return seen.with(seen.endpoints().stream().map(this::tried).toList());
+    }
+
+    private EndpointView tried(EndpointView view) {
+        return view instanceof EndpointView.Answered answered
+                        && answered.reading() instanceof EndpointView.Current current
+                        && !isFull(current)
+                ? switch (etcd.call(new EtcdCall.TryWrite(), view.endpoint(), DEADLINE)) {
+                    case Outcome.Done _ -> view;
+                    case Outcome.Refused(var why) -> takesNone(answered, why);
+                    case Outcome.NotNow(var why) -> takesNone(answered, why);
+                    case Outcome.Unknown(var why) -> takesNone(answered, why);
+                }
+                : view;
+    }
+
+    /// A full database refuses every write. The list of alarms came through the log, which shows as much as a write.
+    private static boolean isFull(EndpointView.Current current) {
+        return current.alarms().stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
+    }
+
+    private static EndpointView takesNone(EndpointView.Answered answered, String why) {
+        return new EndpointView.Answered(
+                answered.endpoint(),
+                answered.evidence(),
+                answered.status(),
+                new EndpointView.NotCurrent("it takes no write yet: " + why));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.quorate.core.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+
+/// Tests a look during an election, just after the previous leader was killed.
+final class ElectionTest {
+    private static final Instant BEGUN = Instant.parse("2026-11-22T02:11:40Z");
+
+    private final SettableClock clock = new SettableClock(BEGUN);
+    private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
+
+    @Test
+    void a_look_in_an_election_is_taken_again_until_a_leader_is_there() throws Exception {
+        assertThat(look(electingFor(Duration.ofSeconds(2)))).isInstanceOf(ClusterHealth.Clear.class);
+        assertThat(clock.now()).isBetween(BEGUN.plusSeconds(2), BEGUN.plusMillis(2_500));
+    }
+
+    @Test
+    void members_that_elect_nobody_within_five_seconds_have_lost_their_quorum() throws Exception {
+        assertThat(look(electingFor(Duration.ofMinutes(1)))).isInstanceOf(ClusterHealth.NoQuorum.class);
+        assertThat(clock.now()).isBetween(BEGUN.plusSeconds(5), BEGUN.plusMillis(5_500));
+    }
+
+    @Test
+    void fewer_than_a_majority_elect_nobody_and_nobody_waits_for_them() throws Exception {
+        cluster.kill(2);
+        cluster.kill(3);
+        var begun = clock.now();
+        assertThat(look(cluster)).isInstanceOf(ClusterHealth.NoQuorum.class);
+        assertThat(clock.now()).isBefore(begun.plusSeconds(3));
+    }
+
+    @Test
+    void a_majority_that_is_late_once_has_not_lost_its_quorum() throws Exception {
+        var asked = ConcurrentHashMap.<Url>newKeySet();
+        var cold = new AlteredEtcd(
+                cluster,
+                view -> asked.add(view.endpoint())
+                        ? new EndpointView.Silent(
+                                view.endpoint(), view.evidence(), EndpointView.Silence.TIMEOUT, "late")
+                        : view);
+        assertThat(look(cold)).isInstanceOf(ClusterHealth.Clear.class);
+    }
+
+    private ClusterHealth look(EtcdPort etcd) throws InterruptedException {
+        var watched = new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster);
+        return new Observer(watched, clock).look(List.of()).health();
+    }
+
+    /// The members answer, but serve no reads until a leader is elected.
+    private EtcdPort electingFor(Duration time) {
+        return new AlteredEtcd(
+                cluster,
+                view -> clock.now().isBefore(BEGUN.plus(time)) && view instanceof EndpointView.Answered answered
+                        ? new EndpointView.Answered(
+                                view.endpoint(),
+                                view.evidence(),
+                                answered.status(),
+                                new EndpointView.NotCurrent("it cannot read from a quorum now"))
+                        : view);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.quorate.core.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// What is read of the logs of a cluster without quorum.
+@Tag("slow")
+final class LogsTest {
+    private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
+    private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod-eu"), 3, clock);
+
+    @Test
+    void a_member_that_systemd_starts_again_between_the_look_and_the_reading_of_its_log_is_seen_to_run()
+            throws InterruptedException {
+        cluster.breakEtcd(1);
+        List.of(1, 2, 3).forEach(cluster::kill);
+        cluster.revive(1);
+        var watched = new Watched(cluster.inventory(List.of()), cluster, cluster);
+        var seen = new Observer(watched, clock).look(List.of());
+        var host = new Address("10.0.1.1");
+        assertThat(seen.unit(host)).get().matches(HostView.UnitFacts::crashLoops);
+        assertThat(new Logs(new Restarting(cluster)).in(seen).unit(host)).get().matches(HostView.UnitFacts::running);
+    }
+
+    /// Brings etcd up just before each read of its log.
+    private record Restarting(SimulatedCluster cluster) implements HostPort {
+        @Override
+        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+            return cluster.look(host, focus, deadline);
+        }
+
+        @Override
+        public Outcome act(Action.OnHost action, Duration deadline) {
+            return cluster.act(action, deadline);
+        }
+
+        @Override
+        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+            cluster.repairEtcd(1);
+            return cluster.readLog(host, dataDirectory, deadline);
+        }
+
+        @Override
+        public Following follow(Address host, String unit, Consumer<String> line) {
+            return cluster.follow(host, unit, line);
+        }
+    }
+}
