@@ -1,5 +1,5 @@
 # Quorate as an image, without a registry:
-#   deploy/package && podman build --tag quorate --file Containerfile deploy/target/packages
+#   deploy/packaging/package && podman build --tag quorate --file Containerfile deploy/target/packages
 FROM scratch AS unpacked
 ARG TARGETARCH
 ADD quorate-*-linux-${TARGETARCH}.tar.gz /

@@ -47,7 +47,7 @@
 
     <!-- SQLite loads a native library; without the flag Java 25 warns today and a later Java will refuse. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED</test.jvm.args>
-    <!-- palantir-java-format borrows javac's parser, whose packages are closed. For FormatTest and deploy/format. -->
+    <!-- palantir-java-format borrows javac's parser, whose packages are closed. For FormatTest and deploy/tools/format. -->
     <format.jvm.args>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</format.jvm.args>
     <format.paths/>
     <!--
@@ -641,7 +641,7 @@
     </profile>
     <profile>
       <!--
-        What deploy/format runs, on this POM alone (-N): the formatter straight from its source on the Java 25 that the
+        What deploy/tools/format runs, on this POM alone (-N): the formatter straight from its source on the Java 25 that the
         toolchain found. Nothing of ours is compiled first, so it also repairs a tree that does not compile.
       -->
       <id>format</id>

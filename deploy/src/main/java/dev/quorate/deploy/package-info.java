@@ -1,5 +1,4 @@
-/// The program: the command line, the wiring of all adapters around the engine, and the bot's life cycle. This is the
-/// only package that knows all others. It decides nothing about clusters.
+/// The program. This module is the only one that knows all others. It decides nothing about clusters.
 @NullMarked
 package dev.quorate.deploy;
 

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// The one way our sources look: palantir-java-format, 120 columns, imports in order and only those in use.
-/// Run by `deploy/format`, straight from source, to rewrite files; asked by [FormatTest] to compare.
+/// Run by `deploy/tools/format`, straight from source, to rewrite files; asked by [FormatTest] to compare.
 public final class FormatFiles {
     static final Formatter FORMATTER = Formatter.createFormatter(
             JavaFormatterOptions.builder().style(Style.PALANTIR).build());

@@ -23,7 +23,7 @@ final class FormatTest {
                 .toList();
 
         assertThat(others)
-                .as("files to repair with: deploy/format %s", String.join(" ", others))
+                .as("files to repair with: deploy/tools/format %s", String.join(" ", others))
                 .isEmpty();
     }
 

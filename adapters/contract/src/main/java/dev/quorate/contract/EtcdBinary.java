@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the etcd that tests run: named by the property `quorate.etcd` or the variable `QUORATE_ETCD`, on the PATH, or
-/// where `deploy/etcd-binary` puts it. `QUORATE_ETCD_35` names an etcd 3.5 for the tests that depend on the version;
+/// where `deploy/tools/etcd-binary` puts it. `QUORATE_ETCD_35` names an etcd 3.5 for the tests that depend on the
+/// version;
 /// without it they do not run against 3.5.
 public final class EtcdBinary {
     private EtcdBinary() {}
@@ -20,12 +21,12 @@ public final class EtcdBinary {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "These tests run a real etcd 3.4 or newer and there is none: run deploy/etcd-binary"
+                        "These tests run a real etcd 3.4 or newer and there is none: run deploy/tools/etcd-binary"
                                 + " once, or install etcd, or set -Dquorate.etcd=/path/to/etcd."));
     }
 
     /// Finds the matching etcdctl: named by `quorate.etcdctl` or `QUORATE_ETCDCTL`, on the PATH, or where
-    /// `deploy/etcd-binary etcdctl` puts it.
+    /// `deploy/tools/etcd-binary etcdctl` puts it.
     public static Path etcdctl() {
         return Stream.concat(
                         named("quorate.etcdctl", "QUORATE_ETCDCTL"),
@@ -33,7 +34,7 @@ public final class EtcdBinary {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "These tests run a real etcdctl 3.4 and there is none: run `deploy/etcd-binary etcdctl`"
+                        "These tests run a real etcdctl 3.4 and there is none: run `deploy/tools/etcd-binary etcdctl`"
                                 + " once, or install etcd-client, or set -Dquorate.etcdctl=/path/to/etcdctl."));
     }
 

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /// that every host must pass at the end of a story.
 final class LabFixture implements AutoCloseable {
     private static final Duration SOON = Duration.ofSeconds(60);
-    /// More than an election takes on a busy machine. `deploy/speed-large` measures pauses.
+    /// More than an election takes on a busy machine. `deploy/bench/speed-large` measures pauses.
     private static final Duration OUTAGE = Duration.ofSeconds(10);
 
     private final Kind kind;

@@ -1,0 +1,64 @@
+# shellcheck shell=bash
+# The layout of a package. The tarball has bin, lib and share; the .deb has them under /usr. Sourced by deploy/packaging/package.
+
+lay_program() {
+  install -D --mode=644 --target-directory="$tree/lib/quorate/jars" "$root"/deploy/target/lib/*.jar
+  cp "$root/deploy/quorate" "$tree/lib/quorate/"
+  install -D --mode=644 --target-directory="$tree/lib/quorate/packaging" "$root/deploy/packaging/compilers.json"
+  mkdir "$tree/bin"
+  ln -s ../lib/quorate/quorate "$tree/bin/quorate"
+}
+
+put() { install -D --mode=644 /dev/stdin "$1"; } # FILE
+
+lay_manuals() {
+  "$root/deploy/quorate" manual | gzip --no-name | put "$tree/share/man/man1/quorate.1.gz"
+  "$root/deploy/quorate" completion bash | put "$tree/share/bash-completion/completions/quorate"
+  "$root/deploy/quorate" completion zsh | put "$tree/share/zsh/vendor-completions/_quorate"
+  "$root/deploy/quorate" completion fish | put "$tree/share/fish/vendor_completions.d/quorate.fish"
+  mkdir -p "$tree/share/doc/quorate"
+  cp -r "$root"/{README.md,CHANGELOG.md,docs,deploy/slack-manifest.yaml,deploy/quorate.service} "$tree/share/doc/quorate/"
+}
+
+# The bill of materials has the name and text of each library's license. Notices come from the libraries' jars.
+lay_licenses() {
+  local doc=$tree/share/doc/quorate java
+  cp "$root/LICENSE" "$doc/copyright"
+  "$jdk/bin/java" "$root/deploy/packaging/package.d/Notices.java" "$tree"/lib/quorate/jars/*.jar >"$doc/THIRD-PARTY-NOTICES"
+  # Trove uses this license, but neither its jar nor its POM has the text.
+  [[ ! -f /usr/share/common-licenses/LGPL-2.1 ]] || cp /usr/share/common-licenses/LGPL-2.1 "$doc/"
+  ln -s ../../../lib/quorate/runtime/legal "$doc/licenses-of-java"
+  java=$(sed -n 's/^JAVA_VERSION=//p' "$tree/lib/quorate/runtime/release")
+  java='{"type": "platform", "name": "openjdk", "version": '$java', "licenses": [{"expression": "GPL-2.0-only WITH Classpath-exception-2.0"}]},'
+  sed "/^  \"components\" *: *\[/s/\[/[ $java/" "$root/deploy/target/bom.json" >"$doc/sbom.cdx.json"
+}
+
+lay_deb() { # FOLDER
+  mkdir -p "$1/DEBIAN"
+  cp -a "$tree" "$1/usr"
+  sed -e '1,/^\[Unit\]/{/^#/d}' -e 's,/opt/quorate/deploy/,/usr/bin/,' -e 's/^Group=.*/Group=quorate/' "$root/deploy/quorate.service" \
+    | put "$1/usr/lib/systemd/system/quorate.service"
+  printf '# %s\n' 'The configuration of Quorate; `sudo quorate init` fills it in. After a change: sudo systemctl reload quorate' \
+    'Every key is explained in /usr/share/doc/quorate/docs/configuration.md.' | put "$1/etc/quorate/quorate.yaml"
+  install "$root"/deploy/packaging/package.d/{preinst,postinst,prerm,postrm} "$1/DEBIAN/"
+  echo /etc/quorate/quorate.yaml >"$1/DEBIAN/conffiles"
+  cat >"$1/DEBIAN/control" <<CONTROL
+Package: quorate
+Version: $version
+Architecture: $arch
+Maintainer: The Quorate authors
+Section: admin
+Priority: optional
+Installed-Size: $(find "$1/usr" -type f -printf '%s\n' | awk '{ sum += $1 } END { print int(sum / 1024) }')
+Depends: libc6 (>= $(needed_glibc)), libstdc++6, zlib1g, passwd
+Recommends: openssh-client
+Description: chat bot that repairs etcd, with the approval of a second person
+ Plans a repair from what it sees, runs it once approved, and keeps a record.
+CONTROL
+}
+
+# Sets times and modes that do not depend on the checkout.
+settle() { # FOLDER
+  chmod -R u+w,go=rX "$1"
+  find "$1" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
+}

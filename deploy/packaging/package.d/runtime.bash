@@ -1,0 +1,55 @@
+# shellcheck shell=bash
+# Builds the Java runtime of a package, and the system files that it needs. Sourced by deploy/packaging/package.
+
+# Jdbi and Flyway use java.beans, which is in java.desktop.
+modules=java.base,java.desktop,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql,jdk.net,jdk.unsupported
+
+make_runtime() { # FOLDER
+  local link=("$jdk/bin/jlink" --add-modules "$modules" --strip-java-debug-attributes --no-man-pages --no-header-files --output "$1")
+  if [[ $arch != "$native" ]]; then
+    fetch_debian_jdk
+    "${link[@]}" --module-path "$tools/jmods-$arch" --exclude-files='**.debuginfo'
+  elif [[ -d $jdk/jmods ]]; then
+    "${link[@]}"
+  elif [[ $("$jdk/bin/jlink" --help) == *'run-time image enabled'* ]]; then
+    # A system package has replaced the JDK's trust store.
+    "${link[@]}" --ignore-modified-runtime >"$work/said" 2>&1 || stop 1 "jlink: $(<"$work/said")"
+  else
+    say "this JDK cannot link a runtime (Temurin can), so the package gets all of its modules and is larger"
+    cp -rL "$jdk" "$1"
+    rm -rf "$1"/{include,lib/src.zip,lib/ct.sym,lib/server/*.jsa}
+  fi
+  # Quorate draws nothing on a screen.
+  rm -f "$1"/lib/lib{awt_xawt,jawt,splashscreen,jsound,fontmanager,freetype}.so
+  # Leaves out authorities that only the build machine trusts.
+  [[ ! -d /usr/share/ca-certificates/mozilla ]] || cat /usr/share/ca-certificates/mozilla/*.crt | write_trust "$jdk" "$1"
+  [[ $arch != "$native" ]] || "$1/bin/java" -Xshare:dump -XX:+UseG1GC -Xmx128m -Xms128m >/dev/null
+}
+
+# Verifies the download with Debian's signature. This apt changes nothing on the machine.
+fetch_debian_jdk() {
+  [[ ! -d $tools/jmods-$arch ]] || return 0
+  say "fetching Debian 13's JDK for $arch into $tools (once, 300 MB)"
+  mkdir -p "$work/apt/lists/partial" "$tools"
+  echo "deb [arch=$arch signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian trixie main" >"$work/apt/list"
+  local apt=(apt-get -qq -o "Dir::Etc::SourceList=$work/apt/list" -o Dir::Etc::SourceParts=- -o "Dir::State=$work/apt" -o "Dir::Cache=$work/apt"
+    -o Dir::State::status=/dev/null -o "APT::Architecture=$arch" -o APT::Sandbox::User=root)
+  (cd "$work/apt" && "${apt[@]}" update && "${apt[@]}" download openjdk-25-jdk-headless) || stop 2 "that takes apt and a way to deb.debian.org."
+  dpkg-deb --extract "$work"/apt/*.deb "$work/apt/jdk"
+  mv -T "$work"/apt/jdk/usr/lib/jvm/java-25-*/jmods "$tools/jmods-$arch"
+}
+
+needed_glibc() { grep -rahoE --include='*.so' --include=java 'GLIBC_2\.[0-9]+' "$tree" | cut -d_ -f2 | sort -V | tail -n 1; }
+
+# Packs the Containerfile's base layer: this machine's C library and the programs that the launcher calls.
+pack_image_base() { # FILE
+  local base=$work/base program
+  for program in sh dirname readlink sed mkdir cksum cut ls rm; do install -D "$(command -v "$program")" "$base/bin/$program"; done
+  { find "$base/bin" "$tree/lib/quorate/runtime" \( -name '*.so' -o -path '*/bin/*' \) -exec ldd {} + 2>/dev/null || true; } \
+    | grep -oE '[[:space:]]/(usr/)?lib[^ ]+' | sort -u | while read -r program; do install -D "$program" "$base$program"; done
+  mkdir -p "$base"/{etc/quorate,tmp,var/lib/quorate,run/quorate}
+  printf '%s\n' 'root:x:0:0::/:/bin/sh' 'quorate:x:65532:65532::/var/lib/quorate:/bin/sh' >"$base/etc/passwd"
+  settle "$base"
+  tar --create --sort=name --owner=0 --group=0 --numeric-owner --exclude={tmp,var,run} --file="$1" --directory="$base" .
+  tar --append --owner=65532 --group=65532 --numeric-owner --file="$1" --directory="$base" tmp var/lib/quorate run/quorate
+}

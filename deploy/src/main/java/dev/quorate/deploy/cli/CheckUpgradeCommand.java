@@ -1,0 +1,70 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.notice.UpgradeText;
+import dev.quorate.core.observe.UpgradeLook;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.upgrade.Answer;
+import dev.quorate.deploy.check.ConnectedCluster;
+import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.provision.ClusterLook;
+import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.deploy.wiring.SystemResolver;
+import java.util.ArrayList;
+import java.util.List;
+
+/// `quorate check upgrade`: checks whether an upgrade will work for all clusters, or for the named one.
+record CheckUpgradeCommand(Call.CheckUpgrade call, Clock clock, Streams streams) {
+    int run() throws InterruptedException {
+        var configuration = ConfigurationFile.read(call.config());
+        JavaLogging.redirect();
+        try (var connections = new ClusterConnections(configuration, clock)) {
+            return check(connections.named(call.cluster(), call.config()));
+        }
+    }
+
+    /// Returns `Exit.GOOD` only if all clusters pass.
+    private int check(List<ConnectedCluster> connectedClusters) throws InterruptedException {
+        var exit = Exit.GOOD;
+        for (var connected : connectedClusters) {
+            // Warms up: class loading and handshakes slow the first look, and must not be mistaken for a silent
+            // member.
+            try (var _ = streams.waiting("looking")) {
+                new ClusterLook(clock, CheckCommand.LOOK).at(connected);
+            }
+            var seen = new UpgradeLook(connected.watched(new SystemResolver()), clock)
+                    .at(call.to(), streams.err()::println);
+            var now = clock.now();
+            streams.print(
+                    call.json(),
+                    findings(connected, seen.answer()).stream()
+                            .map(finding -> finding.json(now))
+                            .toList(),
+                    List.of(UpgradeText.of(seen.state(), call.to(), seen.answer())));
+            exit = seen.answer() instanceof Answer.Ready || seen.answer() instanceof Answer.Reached ? exit : Exit.BAD;
+        }
+        return exit;
+    }
+
+    private List<Finding> findings(ConnectedCluster connected, Answer answer) {
+        var about = "cluster " + connected.inventory().name() + ": ";
+        var findings = new ArrayList<Finding>();
+        switch (answer) {
+            case Answer.No(var refusal) ->
+                findings.add(Finding.fail(about + refusal.what() + " " + refusal.why(), refusal.instead()));
+            case Answer.Reached(var versions) -> findings.add(Finding.ok(about + "runs " + versions + " already"));
+            case Answer.Ready(var found, var next, var unseen) -> {
+                findings.add(new Finding(
+                        Finding.Level.OK,
+                        about + "ready for etcd " + call.to() + ": " + found,
+                        String.join(" ", next)));
+                unseen.forEach(one -> findings.add(Finding.warn(about + "settings not seen", one)));
+            }
+            case Answer.NotYet(var steps, var unseen) -> {
+                steps.forEach(step -> findings.add(Finding.fail(about + "not ready for etcd " + call.to(), step)));
+                unseen.forEach(one -> findings.add(Finding.warn(about + "settings not seen", one)));
+            }
+        }
+        return findings;
+    }
+}

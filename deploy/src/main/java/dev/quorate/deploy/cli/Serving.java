@@ -1,0 +1,176 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.SighupHandler;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.serve.CannotStart;
+import dev.quorate.deploy.serve.LeadershipLoop;
+import dev.quorate.deploy.wiring.Wiring;
+import dev.quorate.deploy.yaml.InvalidValue;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The life cycle of `quorate serve`: start, report readiness, wait for a signal, shut down cleanly.
+final class Serving {
+    private static final Logger LOG = LoggerFactory.getLogger(Serving.class);
+
+    private static final Duration LAST = Duration.ofSeconds(16);
+
+    private final Path file;
+    private final Clock clock;
+    private final Thread serving = Thread.currentThread();
+    private volatile Configuration configuration;
+    private volatile boolean stopping;
+    private Optional<Configuration> reloaded = Optional.empty();
+
+    /// The last one with which the bot got ready.
+    private volatile Optional<Configuration> proven = Optional.empty();
+
+    private final Streams streams;
+    private volatile LeadershipLoop leadership;
+    private final AtomicInteger exit = new AtomicInteger(Exit.GOOD);
+
+    Serving(Path file, Configuration configuration, Clock clock, Streams streams) {
+        this.file = file;
+        this.clock = clock;
+        this.configuration = configuration;
+        this.streams = streams;
+        this.leadership = loop(configuration, clock);
+    }
+
+    private LeadershipLoop loop(Configuration read, Clock time) {
+        return new LeadershipLoop(read, Wiring.of(read, time), time, () -> {
+            proven = Optional.of(read);
+            LOG.info("{}", ready());
+        });
+    }
+
+    /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.
+    int run() throws InterruptedException {
+        JavaLogging.redirect();
+        try {
+            serveUnlessStopped();
+            if (leadership.isOver()) {
+                new CountDownLatch(1).await();
+            }
+            exit.set(Exit.BAD);
+            return Exit.BAD;
+        } catch (CannotListen | CannotStart | JournalException e) {
+            LOG.debug("the bot did not start", e);
+            return streams.failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// A signal during startup closes resources that startup uses. The resulting exceptions are ignored.
+    private void serveUnlessStopped() throws CannotListen, InterruptedException {
+        var hook = new Thread(this::stop, "stop");
+        Runtime.getRuntime().addShutdownHook(hook);
+        SighupHandler.calls(this::reload);
+        try {
+            serve();
+        } catch (CannotListen | InterruptedException | RuntimeException | Error e) {
+            if (!leadership.isOver()) {
+                Runtime.getRuntime().removeShutdownHook(hook);
+                throw e;
+            }
+        }
+    }
+
+    private void serve() throws CannotListen, InterruptedException {
+        do {
+            try {
+                leadership.begin();
+            } catch (CannotListen | InterruptedException | RuntimeException e) {
+                if (!leadership.isOver() && !goBack(e)) {
+                    throw e;
+                }
+            }
+        } while (takeReloaded());
+    }
+
+    /// A reloaded file can be right and still name what cannot be opened. That must not leave the open runs alone.
+    private synchronized boolean goBack(Exception cause) {
+        if (proven.isEmpty() || proven.get().equals(configuration)) {
+            return false;
+        }
+        LOG.error("not reloaded, the configuration from before goes on: {}", cause.getMessage());
+        leadership.handOver();
+        reloaded = reloaded.or(() -> proven);
+        return true;
+    }
+
+    /// Parks and resumes runs as a restart does, so people and rules are checked again. An invalid file changes
+    /// nothing.
+    private synchronized void reload() {
+        try {
+            var read = ConfigurationFile.read(file);
+            if (!read.store().equals(configuration.store())) {
+                throw new InvalidValue("another store takes a restart");
+            }
+            LOG.info("reloading {}", file);
+            reloaded = Optional.of(read);
+            leadership.handOver();
+            serving.interrupt();
+        } catch (InvalidValue e) {
+            e.lines().forEach(line -> LOG.error("not reloaded: {}", line));
+        }
+    }
+
+    private synchronized boolean takeReloaded() {
+        if (reloaded.isEmpty() || stopping) {
+            return false;
+        }
+        var _ = Thread.interrupted();
+        configuration = reloaded.get();
+        reloaded = Optional.empty();
+        leadership = loop(configuration, clock);
+        return true;
+    }
+
+    private String ready() {
+        var count = configuration.clusters().size();
+        return "quorate " + Build.running().version() + " ready, " + count + (count == 1 ? " cluster" : " clusters")
+                + configuration
+                        .chats()
+                        .console()
+                        .map(console -> ", console at " + console.socket())
+                        .orElse("")
+                + configuration.chats().services().stream()
+                        .map(service -> ", " + service.words())
+                        .collect(Collectors.joining());
+    }
+
+    /// Runs on a signal or when the bot exits on its own. Sets the exit code, because Java would report a requested
+    /// stop as a failure (143).
+    private void stop() {
+        stopping = true;
+        endInTime();
+        Runtime.getRuntime().halt(exit.get());
+    }
+
+    private void endInTime() {
+        LOG.info("stopping: the step that runs is finished or parked, within {} s", LeadershipLoop.PARKING.toSeconds());
+        var done = new CountDownLatch(1);
+        Thread.ofPlatform().daemon().name("park").start(() -> {
+            leadership.end();
+            done.countDown();
+        });
+        try {
+            if (!done.await(LAST.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.warn("stopped without waiting any longer; the next start takes up what was left");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

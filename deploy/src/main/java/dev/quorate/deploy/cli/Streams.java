@@ -1,0 +1,59 @@
+package dev.quorate.deploy.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.deploy.setup.Dialog;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+
+/// The program's output: results go to `out`, errors to `err`. Each method returns the matching exit code.
+record Streams(PrintStream out, PrintStream err) {
+    int print(List<String> lines) {
+        // `out` itself flushes after each line, and a list can have thousands.
+        var buffered = new PrintWriter(out, false, out.charset());
+        lines.forEach(buffered::println);
+        buffered.flush();
+        return Exit.GOOD;
+    }
+
+    /// Prints the JSON objects, one per line, or else the lines for people.
+    int print(boolean json, List<ObjectNode> objects, List<String> lines) {
+        return print(json ? objects.stream().map(ObjectNode::toString).toList() : lines);
+    }
+
+    /// Reports a usage or configuration error.
+    int misused(String line) {
+        err.println(line);
+        return Exit.USAGE;
+    }
+
+    int failed(String line) {
+        err.println("quorate: " + line);
+        return Exit.BAD;
+    }
+
+    ProgressIndicator waiting(String what) {
+        return new ProgressIndicator(err, what);
+    }
+
+    /// Without a terminal, `System.console()` returns null in Java 25, as it did before 22.
+    static boolean isTerminal() {
+        return Optional.ofNullable(System.console())
+                .map(java.io.Console::isTerminal)
+                .orElse(false);
+    }
+
+    static boolean hasColor() {
+        return isTerminal()
+                && System.getenv().getOrDefault("NO_COLOR", "").isEmpty()
+                && !"dumb".equals(System.getenv("TERM"));
+    }
+
+    Dialog dialog() {
+        return new Dialog(
+                out,
+                Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal),
+                what -> waiting(what)::close);
+    }
+}

@@ -1,0 +1,264 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ConsoleChat;
+import dev.quorate.core.delivery.Relay;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.Witness;
+import dev.quorate.deploy.chats.ChatService.Connection;
+import dev.quorate.deploy.chats.ChatService.Dependencies;
+import dev.quorate.deploy.config.Chats;
+import dev.quorate.deploy.config.ClusterSettings;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.SystemResolver;
+import dev.quorate.runbooks.Runbooks;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.LinkedBlockingDeque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The fully wired engine and its life cycle, from first reading the journal to the last message in the rooms.
+final class Bot {
+    private static final Logger LOG = LoggerFactory.getLogger(Bot.class);
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+    /// The interval for polling messages that other bots stored. A user who clicked waits this long.
+    private static final Duration OTHERS = Duration.ofMillis(300);
+    private static final int TENTHS_TO_CONNECT = 100;
+    private static final int FEW_CLUSTERS = 3;
+    private static final Duration TRIM = Duration.ofMinutes(1);
+
+    /// Two for each cluster, plus a few.
+    private static final int MOST_OPENED = 100_000;
+
+    /// The resources to close at the end, in reverse order. A signal may close them while we are still opening more.
+    private final Deque<AutoCloseable> opened = new LinkedBlockingDeque<>(MOST_OPENED);
+
+    private final Configuration configuration;
+    private final OpenStore store;
+    private final Clock clock;
+    private final Engine engine;
+    private final Access access;
+    private volatile boolean closed;
+    private final List<ConsoleChat> consoles;
+    private final List<Connection> services;
+
+    private Bot(Configuration configuration, OpenStore store, Access access, Clock clock) {
+        this.configuration = configuration;
+        this.store = store;
+        this.access = access;
+        this.clock = clock;
+        open(store.journal());
+        var kept = store.store();
+        engine = open(new Engine(new Parts(
+                configuration.clusters().stream()
+                        .map(cluster -> watched(access, cluster))
+                        .toList(),
+                Runbooks.all(),
+                configuration.policy(),
+                configuration.people(),
+                kept,
+                witness(),
+                clock)));
+        consoles = configuration.chats().console().stream()
+                .map(console -> open(new ConsoleWiring(configuration, clock).chat(console, engine::complete)))
+                .toList();
+        var dependencies = new Dependencies(kept, configuration.people()::approvers, engine::via, clock);
+        services = new ChatConnections(configuration.chats().services(), dependencies).leading(engine);
+        services.forEach(this::open);
+    }
+
+    /// Wires everything around the journal, which is closed with the bot. Sends no messages yet.
+    static Bot wired(Configuration configuration, OpenStore store, Access access, Clock clock) {
+        return new Bot(configuration, store, access, clock);
+    }
+
+    /// Resumes the open runs and starts listening to the chats. Closes everything if it throws.
+    ///
+    /// - `beforeListening`: stops whatever has been listening in this bot's place
+    void start(Runnable beforeListening) throws CannotListen {
+        try {
+            begin(beforeListening);
+        } catch (CannotListen | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void begin(Runnable beforeListening) throws CannotListen {
+        var chats = new ArrayList<ChatPort>(consoles.stream().map(this::shared).toList());
+        services.forEach(service -> chats.add(service.chat()));
+        engine.connect(chats);
+        // Open runs do not wait for a look at a hundred other clusters.
+        if (configuration.clusters().size() > FEW_CLUSTERS) {
+            opened.push(Thread.ofVirtual().name("first look").start(this::warmUp)::interrupt);
+        } else {
+            warmUp();
+        }
+        engine.recover();
+        every(TRIM, "idle connections", access::closeIdle);
+        every(TICK, "expiry", engine::tick);
+        var forgeries = new Forgeries(store.journal(), engine::announce, clock);
+        every(TICK, "forged deliveries", () -> whileLeading(forgeries::lookAtDeliveries));
+        every(TRIM, "forged events", () -> whileLeading(forgeries::lookAtRecord));
+        if (store.lease().isPresent()) {
+            every(OTHERS, "what others kept", () -> whileLeading(engine::handleStoredMessages));
+            consoles.forEach(console -> every(
+                    TRIM,
+                    "old lines for other consoles",
+                    () -> whileLeading(() -> Relay.trim(store.journal().outbox(), console.chat()))));
+        }
+        beforeListening.run();
+        for (var console : consoles) {
+            console.listen(engine);
+        }
+        services.forEach(this::begin);
+        awaitConnected();
+        if (configuration.chats().console().map(Chats.Console::allowAs).orElse(false)) {
+            engine.announce(
+                    "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");
+        }
+        if (configuration.store() instanceof Store.Postgresql shared
+                && shared.key().isEmpty()) {
+            LOG.warn("there is no store-key-file: whoever can write the database can speak and vote as anybody");
+            engine.announce(
+                    "Whoever can write my database can speak and vote as anybody: there is no store-key-file. Give all"
+                            + " my bots the same one.");
+        }
+        open(new WarmUp(store.folder(), engine)).start();
+    }
+
+    private void begin(Connection service) {
+        try {
+            service.open(engine);
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw new CannotStart(service.title() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /// Waits for the chats to connect, because "ready" means listening. A chat that is down delays this only briefly.
+    private void awaitConnected() {
+        try {
+            for (var tenths = 0;
+                    tenths < TENTHS_TO_CONNECT
+                            && !closed
+                            && services.stream()
+                                    .anyMatch(
+                                            service -> service.chat().trouble().isPresent());
+                    tenths++) {
+                Thread.sleep(100);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        services.forEach(service -> service.chat()
+                .trouble()
+                .ifPresent(why -> LOG.warn("not connected to {} yet: {}", service.title(), why)));
+    }
+
+    /// Only logs a failure, because a bot that cannot start would not serve the other clusters either.
+    private void warmUp() {
+        try {
+            engine.warmUp().forEach(LOG::info);
+        } catch (RuntimeException e) {
+            LOG.error("the first look at the clusters broke off", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Runs `work` periodically, such as expiring undecided plans or processing messages that arrived at other bots.
+    /// An error skips only one round, and a vote checks the expiry time itself.
+    private void every(Duration pause, String name, Runnable work) {
+        var thread = Thread.ofVirtual().name(name).start(() -> {
+            try {
+                while (true) {
+                    Thread.sleep(pause);
+                    try {
+                        work.run();
+                    } catch (RuntimeException e) {
+                        LOG.error("{} was left out once", name, e);
+                    }
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        opened.push(thread::interrupt);
+    }
+
+    /// With several bots, people use the other bots' consoles too. A single bot needs no outbox entries for that.
+    private ChatPort shared(ConsoleChat console) {
+        return store.lease().isPresent() ? new ChatPort.Shared(console) : console;
+    }
+
+    private void whileLeading(Runnable work) {
+        if (store.mayAct()) {
+            try {
+                work.run();
+            } catch (JournalException e) {
+                LOG.debug("left out, for the store is away", e);
+            }
+        }
+    }
+
+    /// Lets each run finish its action, notifies the rooms and closes everything. Returns true if nothing was cut off.
+    boolean stop(Duration within) {
+        var parked = engine.park(within);
+        close();
+        return parked;
+    }
+
+    private Watched watched(Access access, ClusterSettings cluster) {
+        var ports = access.into(cluster);
+        ports.open().forEach(opened::push);
+        return Watched.of(
+                cluster.inventory(),
+                new FencedEtcd(ports.etcd(), this::mayAct),
+                new FencedHosts(ports.hosts(), this::mayAct),
+                new SystemResolver());
+    }
+
+    /// Also writes the line to our own log. If systemd's journal is forwarded, that is another witness.
+    private Witness witness() {
+        var witnesses = configuration.witnesses();
+        var syslog = witnesses.syslog().map(at -> open(new Syslog(at)));
+        return new Witness(witnesses.rooms(), line -> {
+            LOG.info("{}", line);
+            syslog.ifPresent(log -> log.send(line));
+        });
+    }
+
+    private <T extends AutoCloseable> T open(T part) {
+        opened.push(part);
+        return part;
+    }
+
+    /// Also checks `closed`, because after a reload the thread of a run that was cut off may still be alive.
+    private boolean mayAct() {
+        return !closed && store.mayAct();
+    }
+
+    private void close() {
+        closed = true;
+        while (!opened.isEmpty()) {
+            var part = opened.pop();
+            try {
+                part.close();
+            } catch (Exception e) {
+                LOG.warn("{} did not close", part.getClass().getSimpleName(), e);
+            }
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package dev.quorate.deploy.serve;
+
+/// Thrown if a chat cannot be started or the record cannot be trusted. The message is one sentence for the person who
+/// starts the bot.
+public final class CannotStart extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    CannotStart(String message) {
+        super(message);
+    }
+
+    CannotStart(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.port.Clock;
+import dev.quorate.journal.SqlJournal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Looks for rows that no bot wrote. Each case is logged. The rooms are notified at most once an hour, so that a
+/// forger cannot flood them.
+final class Forgeries {
+    private static final Logger LOG = LoggerFactory.getLogger(Forgeries.class);
+    private static final Duration QUIET = Duration.ofHours(1);
+
+    private final SqlJournal journal;
+    private final Consumer<String> rooms;
+    private final Clock clock;
+    private Optional<Duration> told = Optional.empty();
+
+    /// - `rooms`: posts to all rooms
+    Forgeries(SqlJournal journal, Consumer<String> rooms, Clock clock) {
+        this.journal = journal;
+        this.rooms = rooms;
+        this.clock = clock;
+    }
+
+    void lookAtDeliveries() {
+        journal.forgedDeliveries()
+                .forEach(found -> tell(
+                        found,
+                        "It counts as nobody's. See who can write the database; if it is one of our bots, give all of"
+                                + " them the same store-key-file."));
+    }
+
+    void lookAtRecord() {
+        journal.forgedEvent()
+                .ifPresent(found -> tell(
+                        found,
+                        "It counts for nothing, and nothing runs until it is taken out: `quorate record verify` names"
+                                + " it. See who can write the database."));
+    }
+
+    private synchronized void tell(String found, String advice) {
+        LOG.error("somebody wrote into the database past the bots: {}", found);
+        var now = clock.elapsed();
+        if (told.filter(last -> now.minus(last).compareTo(QUIET) < 0).isEmpty()) {
+            told = Optional.of(now);
+            rooms.accept("Somebody wrote into my database past the bots. " + found + " " + advice);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.chat.console.CannotListen;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.store.LeaderElection;
+import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.deploy.wiring.Access;
+import dev.quorate.journal.SqliteJournal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides when a bot serves. A lone bot always does. One of several serves while it leads, and otherwise stands by.
+public final class LeadershipLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipLoop.class);
+
+    /// People and systemd are promised a stop within 20 s. The remainder is for delivering the last messages and for
+    /// the JVM to exit, which may include writing its class archive.
+    public static final Duration PARKING = Duration.ofSeconds(12);
+
+    private static final Duration BEFORE_ANOTHER_TURN = Duration.ofSeconds(2);
+
+    private final Configuration configuration;
+    private final Access access;
+    private final Clock clock;
+    private final Runnable ready;
+    private final Object starting = new Object();
+    private final AtomicBoolean over = new AtomicBoolean();
+    private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
+    private final AtomicReference<@Nullable StandbyListener> standbyListener = new AtomicReference<>();
+
+    /// - `whenQuiet`: runs once the bot has stopped with nothing in progress
+    private record Turn(Bot bot, Runnable whenQuiet) {}
+
+    /// - `ready`: called at the start of each turn as leader, once the bot is listening
+    public LeadershipLoop(Configuration configuration, Access access, Clock clock, Runnable ready) {
+        this.configuration = configuration;
+        this.access = access;
+        this.clock = clock;
+        this.ready = ready;
+    }
+
+    /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
+    /// call.
+    public void begin() throws CannotListen, InterruptedException {
+        switch (configuration.store()) {
+            case Store.Sqlite sqlite -> serveAlone(sqlite);
+            case Store.Postgresql postgresql -> takeTurns(postgresql);
+        }
+    }
+
+    /// Finishes or parks the work in progress and gives up leadership. Any thread may call it.
+    public void end() {
+        over.set(true);
+        endStandby();
+        endTurn();
+    }
+
+    /// Like `end`, for a process that keeps running. Waits for a turn that is just starting, so nothing stays open.
+    public void handOver() {
+        synchronized (starting) {
+            end();
+        }
+    }
+
+    public boolean isOver() {
+        return over.get();
+    }
+
+    /// The bot exits after the disk fails a write. Only a restart shows what the disk really holds.
+    private void serveAlone(Store.Sqlite store) throws CannotListen, InterruptedException {
+        SqliteJournal journal;
+        // A reload waits for this, for its interrupt would leave the store half open.
+        synchronized (starting) {
+            if (over.get()) {
+                return;
+            }
+            journal = SqliteJournal.open(store.file());
+            start(OpenStore.alone(store, journal), () -> {});
+        }
+        LOG.error("the bot ends: {}", journal.awaitFailure());
+    }
+
+    private void start(OpenStore store, Runnable whenQuiet) throws CannotListen {
+        synchronized (starting) {
+            if (over.get()) {
+                store.journal().close();
+                whenQuiet.run();
+                return;
+            }
+            var made = made(store, whenQuiet);
+            turn.set(made);
+            made.bot().start(this::endStandby);
+            ready.run();
+        }
+    }
+
+    /// If the bot cannot be created, nothing is in progress, so `whenQuiet` runs immediately.
+    private Turn made(OpenStore store, Runnable whenQuiet) {
+        try {
+            store.mismatch().ifPresent(first -> {
+                throw new CannotStart("the record does not fit its hashes, and nothing is run on it: " + first
+                        + " Keep it as evidence; put a copy back that fits, or write a new file under store");
+            });
+            return new Turn(Bot.wired(configuration, store, access, clock), whenQuiet);
+        } catch (RuntimeException e) {
+            store.journal().close();
+            whenQuiet.run();
+            throw e;
+        }
+    }
+
+    /// The next leader resumes the work that was in progress when a turn ended.
+    private void takeTurns(Store.Postgresql store) throws CannotListen, InterruptedException {
+        try (var election = new LeaderElection(store, clock)) {
+            while (!over.get()) {
+                var term = await(election);
+                try {
+                    start(term.open(), () -> election.giveBack(term));
+                    LOG.warn("this bot leads no more: {}", term.awaitEnd());
+                } catch (JournalException e) {
+                    LOG.warn("the turn did not begin, for the store did not do what was asked; another is tried", e);
+                    endStandby();
+                    // Releases the lease before the pause. If it did so afterward, this bot would be the first to
+                    // retake it.
+                    endTurn();
+                    clock.pause(BEFORE_ANOTHER_TURN);
+                } finally {
+                    endTurn();
+                }
+            }
+        } finally {
+            endStandby();
+        }
+    }
+
+    private LeaderElection.Term await(LeaderElection election) throws CannotListen, InterruptedException {
+        var atOnce = election.lead();
+        if (atOnce.isPresent()) {
+            return atOnce.get();
+        }
+        if (standbyListener.get() == null) {
+            var made = new StandbyListener(configuration, election.whileStandingBy(), election::leader, clock);
+            standbyListener.set(made);
+            made.listen();
+        }
+        var term = election.await();
+        Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::readToTheEnd);
+        return term;
+    }
+
+    private void endStandby() {
+        Optional.ofNullable(standbyListener.getAndSet(null)).ifPresent(StandbyListener::close);
+    }
+
+    /// Ends the turn once, on a signal or on losing the lease. A second caller waits, because it goes on to end the
+    /// process or to close the store that is needed to release the lease.
+    private synchronized void endTurn() {
+        Optional.ofNullable(turn.getAndSet(null)).ifPresent(LeadershipLoop::end);
+    }
+
+    private static void end(Turn turn) {
+        var parked = turn.bot().stop(PARKING);
+        if (parked) {
+            turn.whenQuiet().run();
+        }
+        LOG.info("{}", parked ? "stopped" : "stopped; a run was cut off and is looked after at the next start");
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quorate.deploy.serve;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.net.SyslogAppender;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.status.Status;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Sends lines to a log on another machine: syslog over UDP, facility auth, severity info. Lost lines are not resent.
+/// Sending is asynchronous, because the host lookup is slow while no name server answers.
+final class Syslog implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Syslog.class);
+    private static final String TAG = "quorate: %msg";
+    private static final Duration LAST_LINES = Duration.ofSeconds(2);
+    private static final int MOST_WAITING = 100;
+
+    private final InetSocketAddress at;
+    private final LoggerContext context = new LoggerContext();
+    private final SyslogAppender appender;
+    private final ThreadPoolExecutor lines = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MOST_WAITING),
+            Thread.ofPlatform().daemon().name("syslog").factory());
+
+    Syslog(InetSocketAddress at) {
+        this(at, new SyslogAppender());
+    }
+
+    /// The appender looks the host up when it starts.
+    Syslog(InetSocketAddress at, SyslogAppender appender) {
+        this.appender = appender;
+        this.at = at;
+        appender.setContext(context);
+        appender.setSyslogHost(at.getHostString());
+        appender.setPort(at.getPort());
+        appender.setFacility("AUTH");
+        appender.setSuffixPattern(TAG);
+    }
+
+    void send(String line) {
+        try {
+            lines.execute(() -> sendNow(line));
+        } catch (RejectedExecutionException e) {
+            LOG.warn("syslog at {}:{} does not get this line: {}", at.getHostString(), at.getPort(), line, e);
+        }
+    }
+
+    /// Looks the host up if it has not been found yet.
+    private void sendNow(String line) {
+        context.getStatusManager().clear();
+        if (!appender.isStarted()) {
+            appender.start();
+        }
+        appender.doAppend(new LoggingEvent(TAG, context.getLogger("record"), Level.INFO, line, null, null));
+        context.getStatusManager().getCopyOfStatusList().stream()
+                .filter(status -> status.getEffectiveLevel() >= Status.WARN)
+                .findFirst()
+                .ifPresent(status -> LOG.warn(
+                        "syslog at {}:{} may not have this line: {} ({})",
+                        at.getHostString(),
+                        at.getPort(),
+                        line,
+                        status.getMessage()));
+    }
+
+    @Override
+    public void close() {
+        lines.shutdown();
+        try {
+            if (!lines.awaitTermination(LAST_LINES.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.warn("syslog at {}:{} does not have the last lines", at.getHostString(), at.getPort());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        appender.stop();
+        context.stop();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.deploy.wiring;
+
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.check.ConnectedCluster;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.etcd.EtcdByGeneration;
+import dev.quorate.host.SshHosts;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Connections to all clusters for a command that only looks. They are closed when it is done.
+public final class ClusterConnections implements AutoCloseable {
+    private final List<EtcdByGeneration> etcds = new ArrayList<>();
+    private final List<SshHosts> hosts = new ArrayList<>();
+    private final List<ConnectedCluster> connectedClusters;
+
+    public ClusterConnections(Configuration configuration, Clock clock) {
+        var wiring = Wiring.of(configuration, clock);
+        connectedClusters = configuration.clusters().stream()
+                .map(cluster -> {
+                    var etcd = wiring.etcd(cluster);
+                    var ssh = cluster.ssh().map(login -> wiring.hosts(cluster, login));
+                    etcds.add(etcd);
+                    ssh.ifPresent(hosts::add);
+                    return new ConnectedCluster(
+                            cluster.inventory(),
+                            new RedactedEtcd(etcd, wiring.redaction()),
+                            ssh.isPresent() ? ssh.get() : new NoHosts(clock));
+                })
+                .toList();
+    }
+
+    public List<ConnectedCluster> connectedClusters() {
+        return connectedClusters;
+    }
+
+    /// All where no name is given. Letter case counts only between two clusters that differ in nothing else.
+    public List<ConnectedCluster> named(Optional<String> wanted, Path config) {
+        if (wanted.isEmpty()) {
+            return connectedClusters;
+        }
+        var names = connectedClusters.stream()
+                .map(watch -> watch.inventory().name().value())
+                .toList();
+        var name = wanted.filter(names::contains)
+                .or(() -> names.stream().filter(wanted.get()::equalsIgnoreCase).findFirst())
+                .orElseThrow(() -> new InvalidValue(Escaped.line(
+                        config + ": clusters: has no " + wanted.get() + "; write one of " + String.join(", ", names))));
+        return List.of(connectedClusters.get(names.indexOf(name)));
+    }
+
+    @Override
+    public void close() {
+        hosts.forEach(SshHosts::close);
+        etcds.forEach(EtcdByGeneration::close);
+    }
+}

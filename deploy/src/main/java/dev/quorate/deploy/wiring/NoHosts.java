@@ -1,0 +1,44 @@
+package dev.quorate.deploy.wiring;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.Outcome;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The hosts of a cluster whose configuration has no `ssh`. Never opens a connection.
+public record NoHosts(Clock clock) implements HostPort {
+    private static final String WHY = "this cluster has no `ssh` in my configuration";
+
+    @Override
+    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+        return new HostView.Unreached(
+                host,
+                new Evidence(clock.now(), "configuration", Duration.ZERO),
+                HostView.Obstacle.NOT_CONFIGURED,
+                WHY,
+                "Give me a login on its hosts, add `ssh` and restart me.");
+    }
+
+    @Override
+    public Outcome act(Action.OnHost action, Duration deadline) {
+        return new Outcome.Refused(WHY);
+    }
+
+    @Override
+    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        return new LogRead.NotRead(WHY);
+    }
+
+    @Override
+    public HostPort.Following follow(Address host, String unit, Consumer<String> line) {
+        return () -> {};
+    }
+}

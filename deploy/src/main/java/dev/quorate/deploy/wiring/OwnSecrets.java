@@ -1,0 +1,48 @@
+package dev.quorate.deploy.wiring;
+
+import dev.quorate.deploy.config.ClusterSettings;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.yaml.SecretFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// All of the bot's own credentials. They must never leave the bot, whichever text they appear in.
+final class OwnSecrets {
+    private OwnSecrets() {}
+
+    /// Returns the files' current contents. Skips an unreadable file; the code that needs it reports the error.
+    static List<String> of(Configuration configuration) {
+        return files(configuration).stream().flatMap(OwnSecrets::read).toList();
+    }
+
+    private static List<SecretFile> files(Configuration configuration) {
+        var files = new ArrayList<SecretFile>();
+        if (configuration.store() instanceof Store.Postgresql postgresql) {
+            files.add(postgresql.password());
+            postgresql.key().ifPresent(files::add);
+        }
+        configuration.chats().services().forEach(service -> files.addAll(service.secrets()));
+        configuration.clusters().forEach(cluster -> files.addAll(of(cluster)));
+        return files;
+    }
+
+    private static List<SecretFile> of(ClusterSettings cluster) {
+        var files = new ArrayList<SecretFile>();
+        cluster.auth().ifPresent(login -> files.add(login.password()));
+        cluster.tls().flatMap(ClusterSettings.Tls::client).ifPresent(identity -> files.add(identity.key()));
+        cluster.ssh().ifPresent(ssh -> files.add(ssh.key()));
+        cluster.hosts().values().forEach(ssh -> files.add(ssh.key()));
+        return files;
+    }
+
+    private static Stream<String> read(SecretFile file) {
+        try {
+            return Stream.of(file.read());
+        } catch (IOException e) {
+            return Stream.empty();
+        }
+    }
+}

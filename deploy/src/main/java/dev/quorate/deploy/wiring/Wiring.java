@@ -1,0 +1,110 @@
+package dev.quorate.deploy.wiring;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.redaction.Redaction;
+import dev.quorate.deploy.config.ClusterSettings;
+import dev.quorate.deploy.config.ClusterSettings.Login;
+import dev.quorate.deploy.config.ClusterSettings.Ssh;
+import dev.quorate.deploy.config.ClusterSettings.Tls;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.etcd.EtcdAccess;
+import dev.quorate.etcd.EtcdByGeneration;
+import dev.quorate.etcd.EventLoops;
+import dev.quorate.host.IdleConnections;
+import dev.quorate.host.SshHosts;
+import dev.quorate.host.SshSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates the connections to a cluster from its configuration, without opening them. `folder` is the bot's own, where
+/// snapshots are saved. All output from etcd and hosts passes through `redaction`.
+public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops loops, IdleConnections idle)
+        implements Access {
+    private static final Logger LOG = LoggerFactory.getLogger(Wiring.class);
+
+    /// Wires the bot with a redaction that knows our own secrets, also in our log.
+    public static Wiring of(Configuration configuration, Clock clock) {
+        var redaction = new Redaction();
+        redaction.learn(OwnSecrets.of(configuration));
+        HiddenInLog.by(redaction);
+        return new Wiring(
+                configuration.store().folder(), clock, redaction, new EventLoops(), new IdleConnections(clock));
+    }
+
+    @Override
+    public void closeIdle() {
+        idle.trim();
+    }
+
+    @Override
+    public Access.Ports into(ClusterSettings cluster) {
+        var etcd = etcd(cluster);
+        var redacted = new RedactedEtcd(etcd, redaction);
+        return cluster.ssh()
+                .map(ssh -> hosts(cluster, ssh))
+                .map(hosts -> new Access.Ports(redacted, hosts, List.of(etcd, hosts)))
+                .orElseGet(() -> new Access.Ports(redacted, new NoHosts(clock), List.of(etcd)));
+    }
+
+    EtcdByGeneration etcd(ClusterSettings cluster) {
+        var access = new EtcdAccess(
+                cluster.tls().map(Wiring::tls),
+                cluster.auth().map(this::login),
+                folder.resolve("snapshots").resolve(cluster.inventory().name().value()),
+                loops);
+        return new EtcdByGeneration(access, clock);
+    }
+
+    SshHosts hosts(ClusterSettings cluster, Ssh ssh) {
+        var clientPorts = new HashMap<Address, Integer>();
+        var inventory = cluster.inventory();
+        inventory
+                .moreHosts()
+                .forEach(host -> inventory.endpointAt(host).ifPresent(url -> clientPorts.put(host, url.port())));
+        inventory.endpoints().forEach(url -> clientPorts.put(url.address(), url.port()));
+        var others = cluster.hosts().entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> login(entry.getValue())));
+        return new SshHosts(
+                new SshSettings(ssh.user(), ssh.key().path(), ssh.knownHosts(), ssh.port(), others, clientPorts),
+                clock,
+                redaction,
+                idle);
+    }
+
+    private static SshSettings.Login login(Ssh ssh) {
+        return new SshSettings.Login(ssh.user(), ssh.port());
+    }
+
+    private static EtcdAccess.Tls tls(Tls tls) {
+        return new EtcdAccess.Tls(
+                tls.ca(),
+                tls.client()
+                        .map(identity -> new EtcdAccess.ClientCertificate(
+                                identity.cert(), identity.key().path())));
+    }
+
+    private EtcdAccess.Login login(Login login) {
+        return new EtcdAccess.Login(login.username(), () -> secret(login.password()));
+    }
+
+    /// Reads the secret at each use and adds it to the redaction, because it may have changed. A missing file yields
+    /// an empty password, which etcd denies; the log has the reason.
+    private String secret(SecretFile file) {
+        try {
+            var secret = file.read();
+            redaction.learn(List.of(secret));
+            return secret;
+        } catch (IOException e) {
+            LOG.warn("the secret {} cannot be read any more", file.path());
+            return "";
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package dev.quorate.deploy.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.chat.console.CannotListen;
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.redaction.Redaction;
+import dev.quorate.deploy.cli.Cli;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.deploy.wiring.SystemClock;
+import dev.quorate.deploy.wiring.Wiring;
+import dev.quorate.etcd.EventLoops;
+import dev.quorate.host.IdleConnections;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The whole bot in this process, with a cluster whose only endpoint is dead.
+final class BotTest {
+    private static final Duration SOON = Duration.ofSeconds(10);
+
+    @TempDir
+    Path temporary;
+
+    private ConfigurationFolder folder;
+
+    @BeforeEach
+    void a_folder() {
+        folder = ConfigurationFolder.in(temporary);
+        folder.write(ConfigurationFolder.CONSOLE_ONLY);
+    }
+
+    private Bot start() throws CannotListen {
+        var configuration = ConfigurationFile.read(folder.file());
+        var bot = Bot.wired(
+                configuration,
+                OpenStore.alone((Store.Sqlite) configuration.store()),
+                new Wiring(
+                        temporary,
+                        new SystemClock(),
+                        new Redaction(),
+                        new EventLoops(),
+                        new IdleConnections(new SystemClock())),
+                new SystemClock());
+        bot.start(() -> {});
+        return bot;
+    }
+
+    private String chat(int exit, String... words) {
+        var out = new ByteArrayOutputStream();
+        var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+        var arguments =
+                new ArrayList<>(List.of("chat", "--config", folder.file().toString(), "--timeout", "20"));
+        arguments.addAll(List.of(words));
+        assertThat(new Cli(stream, stream).run(arguments.toArray(String[]::new)))
+                .isEqualTo(exit);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void a_bot_starts_beside_a_dead_cluster_answers_and_stops() throws CannotListen {
+        var bot = start();
+        assertThat(chat(0, "-c", "help")).contains("replace member");
+        assertThat(chat(1, "-c", "health")).contains("http://127.0.0.1:1");
+        assertThat(bot.stop(SOON)).isTrue();
+        assertThat(temporary.resolve("chat.sock")).doesNotExist();
+    }
+
+    @Test
+    void after_a_stop_the_store_and_the_socket_are_free_for_the_next() throws CannotListen {
+        assertThat(start().stop(SOON)).isTrue();
+        assertThat(start().stop(SOON)).isTrue();
+    }
+
+    @Test
+    void speaking_as_others_is_announced_in_the_rooms() throws CannotListen {
+        folder.write(
+                ConfigurationFolder.CONSOLE_ONLY.replace("{socket: chat.sock}", "{socket: chat.sock, allow-as: true}"));
+        var bot = start();
+        assertThat(chat(0, "--as", "alice", "-c", "whoami")).contains("alice");
+        assertThat(bot.stop(SOON)).isTrue();
+    }
+
+    @Test
+    void as_takes_a_persons_name() throws CannotListen {
+        folder.write(ConfigurationFolder.CONSOLE_ONLY
+                .replace("{socket: chat.sock}", "{socket: chat.sock, allow-as: true}")
+                .replace("alice: {unix: alice,", "alice.smith: {unix: asmith,"));
+        var bot = start();
+        assertThat(chat(0, "--as", "alice.smith", "-c", "whoami"))
+                .contains("unix:asmith")
+                .contains("alice.smith");
+        assertThat(chat(0, "--as", "asmith", "-c", "whoami")).contains("alice.smith");
+        assertThat(bot.stop(SOON)).isTrue();
+    }
+
+    @Test
+    void a_second_bot_is_refused_and_the_first_goes_on() throws CannotListen {
+        var bot = start();
+        assertThatThrownBy(this::start).isInstanceOf(JournalException.class).hasMessageContaining("another Quorate");
+        assertThat(chat(0, "-c", "help")).contains("replace member");
+        assertThat(bot.stop(SOON)).isTrue();
+    }
+
+    @Test
+    void a_socket_that_cannot_be_opened_leaves_nothing_open() throws IOException, CannotListen {
+        Files.writeString(temporary.resolve("chat.sock"), "in the way");
+        assertThatThrownBy(this::start).isInstanceOf(CannotListen.class).hasMessageContaining("not a socket");
+        Files.delete(temporary.resolve("chat.sock"));
+        assertThat(start().stop(SOON)).isTrue();
+    }
+}

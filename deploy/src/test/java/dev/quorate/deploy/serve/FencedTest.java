@@ -1,0 +1,89 @@
+package dev.quorate.deploy.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/// A bot that has lost the lead can still look, but cannot act.
+final class FencedTest {
+    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Url ENDPOINT = new Url("http", "10.0.1.1", 2379);
+
+    private final AtomicBoolean leads = new AtomicBoolean(true);
+    private final SimulatedCluster cluster =
+            new SimulatedCluster(new ClusterName("lab"), 3, new SettableClock(Instant.EPOCH));
+    private final FencedEtcd etcd = new FencedEtcd(cluster, leads::get);
+    private final FencedHosts hosts = new FencedHosts(cluster, leads::get);
+
+    private Outcome removes() {
+        return etcd.call(new EtcdCall.Remove(cluster.memberOn(2)), ENDPOINT, DEADLINE);
+    }
+
+    private static Action.OnHost fence() {
+        return new Action.Fence(new Address("10.0.1.2"), "etcd2.service");
+    }
+
+    private static HostFocus focus() {
+        return new HostFocus(new Address("10.0.1.2"), "etcd2.service", "/var/lib/etcd2");
+    }
+
+    @Test
+    void a_bot_that_leads_acts() {
+        assertThat(removes()).isInstanceOf(Outcome.Done.class);
+        assertThat(hosts.act(fence(), DEADLINE)).isInstanceOf(Outcome.Done.class);
+        assertThat(hosts.actAndLook(new Action.Fence(new Address("10.0.1.3"), "etcd2.service"), focus(), DEADLINE)
+                        .outcome())
+                .isInstanceOf(Outcome.Done.class);
+        assertThat(cluster.acts()).hasSize(3);
+    }
+
+    @Test
+    void a_bot_that_leads_no_more_changes_nothing_and_says_why() {
+        leads.set(false);
+        assertThat(List.of(
+                        removes(),
+                        hosts.act(fence(), DEADLINE),
+                        hosts.actAndLook(fence(), focus(), DEADLINE).outcome()))
+                .allSatisfy(outcome -> assertThat(outcome)
+                        .isEqualTo(new Outcome.Refused(
+                                "this bot does not lead any more, so it did nothing; the one that leads looks")));
+        assertThat(hosts.actAndLook(fence(), focus(), DEADLINE).view()).isEmpty();
+        assertThat(cluster.acts()).isEmpty();
+    }
+
+    /// One check at the start is not enough, because a lease can be lost between actions.
+    @Test
+    void it_is_asked_before_each_act() {
+        assertThat(hosts.act(fence(), DEADLINE)).isInstanceOf(Outcome.Done.class);
+        leads.set(false);
+        assertThat(removes()).isInstanceOf(Outcome.Refused.class);
+        leads.set(true);
+        assertThat(removes()).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void looking_is_free() {
+        leads.set(false);
+        assertThat(etcd.look(ENDPOINT, DEADLINE)).isEqualTo(cluster.look(ENDPOINT, DEADLINE));
+        assertThat(etcd.snapshots()).isEqualTo(cluster.snapshots());
+        assertThat(hosts.look(new Address("10.0.1.2"), Optional.of(focus()), DEADLINE))
+                .isEqualTo(cluster.look(new Address("10.0.1.2"), Optional.of(focus()), DEADLINE));
+        cluster.kill(2);
+        assertThat(hosts.readLog(new Address("10.0.1.2"), "/var/lib/etcd2", DEADLINE))
+                .isEqualTo(cluster.readLog(new Address("10.0.1.2"), "/var/lib/etcd2", DEADLINE));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorate.deploy.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.SystemClock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class FirstLookTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void a_look_that_breaks_does_not_keep_the_bot_from_its_start() throws Exception {
+        var own = ConfigurationFolder.in(folder);
+        own.write(ConfigurationFolder.CONSOLE_ONLY.replace("127.0.0.1:1", "10.0.1.1:2379"));
+        var configuration = ConfigurationFile.read(own.file());
+        var clock = new SystemClock();
+        var etcd = new SimulatedCluster(new ClusterName("lab"), 1, clock);
+        var store = OpenStore.alone((Store.Sqlite) configuration.store());
+        var bot =
+                Bot.wired(configuration, store, _ -> new Access.Ports(etcd, new BreakingHosts(etcd), List.of()), clock);
+        bot.start(() -> {});
+        assertThat(Files.exists(folder.resolve("chat.sock"))).isTrue();
+        assertThat(bot.stop(Duration.ofSeconds(10))).isTrue();
+    }
+
+    private record BreakingHosts(HostPort hosts) implements HostPort {
+        @Override
+        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+            throw new IllegalArgumentException("nobody had thought of this answer");
+        }
+
+        @Override
+        public Outcome act(Action.OnHost action, Duration deadline) {
+            return hosts.act(action, deadline);
+        }
+
+        @Override
+        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+            return hosts.readLog(host, dataDirectory, deadline);
+        }
+
+        @Override
+        public Following follow(Address host, String unit, Consumer<String> line) {
+            return hosts.follow(host, unit, line);
+        }
+    }
+}

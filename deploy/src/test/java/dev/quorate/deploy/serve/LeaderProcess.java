@@ -1,0 +1,130 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.deploy.postgres.PostgresServer;
+import dev.quorate.deploy.serve.ServedBot.Choices;
+import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.SystemClock;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+
+/// A ServedBot in its own process, so that a test can kill it. It hangs just before it sends a removal to etcd. Its
+/// rehearsal cluster survives.
+final class LeaderProcess implements AutoCloseable {
+    static final String LEADS = "leads";
+    static final String REMOVES = "removes";
+
+    private static final Duration SOON = Duration.ofSeconds(90);
+
+    private final Process process;
+    private final BufferedReader said;
+
+    private LeaderProcess(Process process) {
+        this.process = process;
+        this.said = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    static LeaderProcess on(Path own, PostgresServer database, Path world) throws IOException {
+        Files.createDirectories(own);
+        return new LeaderProcess(new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                        LeaderProcess.class.getName(),
+                        own.toString(),
+                        database.url(),
+                        world.toString())
+                .redirectError(Redirect.to(own.resolve("stderr.txt").toFile()))
+                .start());
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        var orders = System.out;
+        System.setOut(System.err);
+        var cluster = SimulatedCluster.keptIn(
+                Path.of(arguments[2]), new ClusterName("lab"), new SimulatedCluster.Size(3, 0, 0), new SystemClock());
+        var etcd = new Stalling(cluster, orders);
+        var ports = new Access.Ports(etcd, cluster, List.of());
+        var choices = new Choices("10s", "\"console:ops\"", "");
+        var bot = new ServedBot(ServedBot.folder(Path.of(arguments[0])), arguments[1], choices, _ -> ports);
+        Waiting.until("a bot that leads", SOON, () -> bot.leadership() == 1);
+        orders.println(LEADS);
+        new CountDownLatch(1).await();
+    }
+
+    void awaits(String sign) throws IOException {
+        for (var line = said.readLine(); !sign.equals(line); line = said.readLine()) {
+            if (line == null) {
+                throw new AssertionError("it ended by itself before: " + sign);
+            }
+        }
+    }
+
+    /// SIGKILL.
+    void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+    }
+
+    private record Stalling(SimulatedCluster cluster, PrintStream orders) implements EtcdPort {
+        @Override
+        public EndpointView look(Url endpoint, Duration deadline) {
+            return cluster.look(endpoint, deadline);
+        }
+
+        @Override
+        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+            return cluster.hash(endpoint, revision, deadline);
+        }
+
+        @Override
+        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+            return cluster.has(change, endpoint, deadline);
+        }
+
+        @Override
+        public Outcome call(EtcdCall call, Url via, Duration deadline) {
+            if (call instanceof EtcdCall.Remove) {
+                orders.println(REMOVES);
+                try {
+                    new CountDownLatch(1).await();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+                return new Outcome.Unknown("interrupted");
+            }
+            return cluster.call(call, via, deadline);
+        }
+
+        @Override
+        public List<Snapshot> snapshots() {
+            return cluster.snapshots();
+        }
+    }
+}

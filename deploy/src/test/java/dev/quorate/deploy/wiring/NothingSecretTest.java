@@ -1,0 +1,117 @@
+package dev.quorate.deploy.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.ConsoleAppender;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.redaction.Redaction;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the paths, other than a host's journal, by which a secret could reach a card, a record or a log.
+final class NothingSecretTest {
+    private static final Url ENDPOINT = Url.parse("http://10.0.1.1:2379").orElseThrow();
+    private static final String SHA256 = "ada39267f9372b24a6bc3908143517b5ff3b9cfc619d1193f6ee3d33bac8f5c2";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void every_secret_that_the_configuration_names_is_known() {
+        var files = ConfigurationFolder.in(folder);
+        files.write(ConfigurationFolder.WHOLE);
+        var read = ConfigurationFile.read(files.file());
+        var redaction = Wiring.of(read, new SystemClock()).redaction();
+        for (var name : List.of("bot.key", "etcd-password", "id_ed25519", "slack-bot", "slack-app", "discord-token")) {
+            assertThat(redaction.line("it is <secret of " + name + ">")).matches("it is <\\[redacted:own:....]>");
+        }
+    }
+
+    @Test
+    void what_etcd_says_is_hidden_before_anybody_sees_it() {
+        var redaction = new Redaction();
+        redaction.learn(List.of("hunter2"));
+        var etcd = new RedactedEtcd(new Talkative("it knows hunter2 and http://root:pw@10.0.1.1:2379"), redaction);
+        var deadline = Duration.ofSeconds(1);
+        var call = new EtcdCall.Save("a.db");
+        assertThat(List.of(
+                        etcd.look(ENDPOINT, deadline).toString(),
+                        etcd.call(call, ENDPOINT, deadline).toString()))
+                .noneMatch(text -> text.contains("hunter2") || text.contains("root:pw"));
+    }
+
+    @Test
+    void our_own_log_hides_secrets_also_in_exceptions_and_keeps_hashes() throws Exception {
+        var redaction = new Redaction();
+        redaction.learn(List.of("hunter2"));
+        var context = new LoggerContext();
+        context.putObject(Redaction.class.getName(), redaction);
+        var configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        configurator.doConfigure(HiddenInLog.class.getResource("/logback.xml"));
+        var logger = context.getLogger("dev.quorate.x");
+        var event = new LoggingEvent(
+                "x",
+                logger,
+                Level.ERROR,
+                "token=abcdefgh and 17:" + SHA256,
+                new IllegalStateException("hunter2 is wrong"),
+                new Object[0]);
+        var appender =
+                (ConsoleAppender<ILoggingEvent>) context.getLogger("ROOT").getAppender("stderr");
+        assertThat(new String(appender.getEncoder().encode(event), StandardCharsets.UTF_8))
+                .contains("token=[redacted:secret:", "17:" + SHA256, "[redacted:own:")
+                .doesNotContain("abcdefgh", "hunter2");
+    }
+
+    /// An etcd that leaks a secret in every response.
+    private record Talkative(String words) implements EtcdPort {
+        @Override
+        public EndpointView look(Url endpoint, Duration deadline) {
+            return new EndpointView.Silent(
+                    endpoint, new Evidence(Instant.EPOCH, "x", Duration.ZERO), Silence.OTHER, words);
+        }
+
+        @Override
+        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+            return new DataHash.Failed(words);
+        }
+
+        @Override
+        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+            return Shared.UNKNOWN;
+        }
+
+        @Override
+        public Outcome call(EtcdCall call, Url via, Duration deadline) {
+            return new Outcome.Refused(words);
+        }
+
+        @Override
+        public List<Snapshot> snapshots() {
+            return List.of();
+        }
+    }
+}

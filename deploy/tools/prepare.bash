@@ -1,0 +1,62 @@
+# shellcheck shell=bash
+# Installs whatever demo, test and the trials need and the machine lacks. Sourced by them.
+
+# After `su` without a dash, the PATH lacks the sbin directories. dpkg then installs nothing, and nft and mkfs are not found.
+PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
+
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+
+say() { printf '%s\n' "$*"; }
+
+stop() { # CODE TEXT
+  printf '%s: %s\n' "$(basename "$0")" "$2" >&2
+  exit "$1"
+}
+
+is_root() { [[ $(id -u) == 0 ]]; }
+
+# Real hosts need namespaces, mounts and a bridge.
+can_lab() { [[ $(uname -s) == Linux ]] && is_root && command -v apt-get >/dev/null; }
+
+property() { sed -n "s,.*<$1>\(.*\)</$1>.*,\1,p" "$root/pom.xml"; } # NAME, in the root POM
+
+architecture() { uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/'; }
+
+install_missing() { # PACKAGE...: installs the first one that apt knows
+  is_root && command -v apt-get >/dev/null || return 1
+  apt-get -qq update >/dev/null
+  local package
+  for package; do
+    if [[ -n $(apt-cache -q=0 madison "$package" 2>/dev/null) ]]; then
+      DEBIAN_FRONTEND=noninteractive apt-get -qq install -y "$package" >/dev/null && return
+    fi
+  done
+  return 1
+}
+
+# shellcheck source=deploy/tools/java.bash
+source "$root/deploy/tools/java.bash"
+
+await_bot() { # PROCESS LOG WORDS: waits until the log contains WORDS
+  local _
+  for _ in {1..600}; do
+    grep -q "$3" "$2" && return
+    kill -0 "$1" 2>/dev/null || break
+    sleep 0.1
+  done
+  stop 1 "the bot has ended, or did not get ready within a minute; the end of its log:"$'\n'"$(tail -n 20 "$2")"
+}
+
+# Succeeds if the jars exist and none of their sources is newer.
+is_built() {
+  local jar
+  jar=$(echo "$root"/deploy/target/lib/deploy-*.jar)
+  [[ -f $jar ]] && [[ -z $(find "$root"/pom.xml "$root"/*/pom.xml "$root"/adapters/*/pom.xml "$root"/*/src/main "$root"/adapters/*/src/main -newer "$jar" -print -quit) ]]
+}
+
+# Builds without the linters. They take most of the time, and deploy/test runs them.
+build() {
+  is_built && return
+  say "building ..."
+  (cd "$root" && mvn -q -B -ntp -Pquick -Denforcer.skip -Dmaven.test.skip=true package) || stop 1 "the build failed; its messages are above."
+}
