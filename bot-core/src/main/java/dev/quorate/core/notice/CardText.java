@@ -4,7 +4,6 @@ import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
@@ -55,11 +54,12 @@ public final class CardText {
         for (var number = 1; number <= plan.steps().size(); number++) {
             var step = plan.step(number);
             lines.add(" " + number + " " + step.title());
-            lines.add("     before: " + shown(step.before()));
+            lines.add("     before: " + step.before().words());
             Commands.of(plan, step, card.via())
                     .forEach(command -> lines.add("     $ " + command.replace("\n", "\n       ")));
             lines.add("     after (within " + step.waitSeconds()
-                    + (step.getsData() ? " s of the last progress): " : " s): ") + shown(step.after()));
+                    + (step.getsData() ? " s of the last progress): " : " s): ")
+                    + step.after().words());
         }
         return lines.toString();
     }
@@ -113,10 +113,5 @@ public final class CardText {
         return age.isNegative()
                 ? " by a clock that was set back before this card"
                 : ", " + age.toMillis() + " ms before this card";
-    }
-
-    /// Corrects plurals here, because digests cover the words of a check.
-    private static String shown(Check check) {
-        return check.words().replaceAll(" 1 (variable|word)s\\b", " 1 $1");
     }
 }

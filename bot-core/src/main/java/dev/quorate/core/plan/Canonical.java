@@ -43,10 +43,10 @@ final class Canonical {
         line("step", step.title());
         line(" risk", step.risk().word());
         line(" target", step.target());
-        line(" before", step.before().words());
+        line(" before", HashedWords.of(step.before()));
         line(" before as data", step.before());
         line(" action", step.action());
-        line(" after", step.after().words());
+        line(" after", HashedWords.of(step.after()));
         line(" after as data", step.after());
         settings(step.after());
         line(" undo", step.undo());

@@ -5,8 +5,8 @@ import java.util.Set;
 
 /// A condition on a look, as a value. The same check is evaluated before a step, after it, and after a crash.
 public sealed interface Check permits Check.Anything, ClusterCheck, DataCheck, HostCheck, RecoveryCheck {
-    /// What must hold, as a clause: `member 1609b5a3a078c227 is not in the list`. The digest of a plan covers
-    /// this text, so a stored plan becomes unreadable if it is reworded.
+    /// What must hold, as a clause for people: `etcd.service on 10.0.1.2 is running`. It may be reworded at any time,
+    /// because a digest covers `HashedWords` instead.
     String words();
 
     Verdict on(ClusterState seen);

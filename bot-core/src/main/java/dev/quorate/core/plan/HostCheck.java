@@ -169,8 +169,7 @@ public sealed interface HostCheck extends Check {
 
         @Override
         public String words() {
-            return "systemd computes the planned settings for " + unit + " on " + host + ": " + environment.size()
-                    + " variables, " + arguments.size() + " words of ExecStart, drop-ins " + loadedDropIns;
+            return unit + " on " + host + " has the planned settings";
         }
 
         @Override
@@ -226,8 +225,8 @@ public sealed interface HostCheck extends Check {
     record RestartsFromLog(Address host, Url peerUrl, ClusterId cluster, Computed settings) implements HostCheck {
         @Override
         public String words() {
-            return "the next start on " + host + " rejoins from the log of the member at " + peerUrl + ", and "
-                    + settings.words();
+            return settings.unit() + " on " + host
+                    + " has its usual settings, and will rejoin with its data after a restart";
         }
 
         @Override

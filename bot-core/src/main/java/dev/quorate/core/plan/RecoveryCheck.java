@@ -135,7 +135,7 @@ public sealed interface RecoveryCheck extends Check {
     record StartedWith(HostCheck.Computed settings) implements RecoveryCheck {
         @Override
         public String words() {
-            return settings.words() + ", and it is started";
+            return settings.unit() + " on " + settings.host() + " is started with its usual settings";
         }
 
         @Override
