@@ -8,6 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import net.dv8tion.jda.api.interactions.InteractionContextType;
 import net.dv8tion.jda.api.interactions.commands.OptionType;
 import net.dv8tion.jda.api.interactions.commands.build.Commands;
 import net.dv8tion.jda.api.interactions.commands.build.OptionData;
@@ -15,29 +18,65 @@ import net.dv8tion.jda.api.interactions.commands.build.SlashCommandData;
 import net.dv8tion.jda.api.interactions.commands.build.SubcommandData;
 import net.dv8tion.jda.api.interactions.commands.build.SubcommandGroupData;
 
-/// The grammar as `/quorate`: a subcommand for each command, an option for each argument. If there are more commands
-/// than Discord allows, the last runbooks go into the group `more`. The others keep their names.
+/// The grammar as `/quorate`: a subcommand for each command, an option for each argument. Discord allows 25 names on
+/// a level, and people rely on the released ones. So the top level is fixed, and a new command goes under `more`.
+///
+/// Releases have used 26 names on the top level. An app may have a global command beside a guild's command of the same
+/// name, and Discord lists the subcommands of both. So a global `/quorate` holds those that the guild's has no room
+/// for.
 final class CommandTree {
     static final String ROOT = "quorate";
 
-    private static final int MOST = 25;
+    private static final String MORE = "more";
+    private static final Set<String> ON_TOP = Set.of(
+            "replace-member",
+            "add-member",
+            "promote-member",
+            "promote-proxy",
+            "remove-member",
+            "move-member",
+            "recover-cluster-from",
+            "restore-cluster-from",
+            "preview",
+            "approve",
+            "deny",
+            "withdraw",
+            "recheck",
+            "stop",
+            "resume",
+            "retry",
+            "abort",
+            "health",
+            "members",
+            "status",
+            "brief",
+            "clusters",
+            "whoami",
+            "help");
+
+    /// Only questions: a guild's limits on who may use its `/quorate` do not apply to the global one.
+    private static final Set<String> GLOBAL = Set.of("check-upgrade", "diagnose");
+
+    /// Released both on top and under `more`.
+    private static final String TWICE = "restore-cluster-from";
+
     private static final int LONGEST_NAME = 32;
     private static final int LONGEST_TEXT = 100;
     private static final int LONGEST_VALUE = 500;
 
-    private final Map<String, Offer> byPath = new LinkedHashMap<>();
+    private final Map<String, Offer> byName = new LinkedHashMap<>();
 
     CommandTree(List<Offer> offers) {
-        var asks = offers.stream().filter(Offer::asks).toList();
-        var last = offers.size() > MOST
-                ? asks.reversed().stream().limit(offers.size() - MOST + 1).toList()
-                : List.<Offer>of();
-        offers.forEach(offer -> byPath.put(ROOT + (last.contains(offer) ? " more " : " ") + name(offer.head()), offer));
+        for (var offer : offers) {
+            if (byName.put(name(offer.head()), offer) != null) {
+                throw new IllegalArgumentException("two commands begin with `" + offer.head() + "`");
+            }
+        }
     }
 
     /// Finds a command by Discord's full name for it: `quorate replace-member`, or `quorate more save-snapshot`.
     Optional<Offer> find(String fullName) {
-        return Optional.ofNullable(byPath.get(fullName));
+        return Optional.ofNullable(byName.get(fullName.substring(fullName.lastIndexOf(' ') + 1)));
     }
 
     Optional<Field> field(String fullName, String option) {
@@ -47,20 +86,27 @@ final class CommandTree {
                         .findFirst());
     }
 
-    /// Returns the command to register with Discord. Throws if the commands do not fit even with the group.
+    /// Returns the command to register in a guild. Throws if the commands do not fit even with the group.
     SlashCommandData data() {
-        var root = Commands.slash(ROOT, "Ask about your etcd clusters, or for a change");
-        var groups = new LinkedHashMap<String, SubcommandGroupData>();
-        byPath.forEach((path, offer) -> {
-            var names = path.split(" ", -1);
-            if (names.length == 2) {
-                root.addSubcommands(subcommand(names[1], offer));
-            } else {
-                groups.computeIfAbsent(names[1], name -> new SubcommandGroupData(name, "More plans"))
-                        .addSubcommands(subcommand(names[2], offer));
-            }
-        });
-        return root.addSubcommandGroups(groups.values());
+        var more = subcommands(name -> !ON_TOP.contains(name) || name.equals(TWICE));
+        return root().addSubcommands(subcommands(ON_TOP::contains))
+                .addSubcommandGroups(new SubcommandGroupData(MORE, "More plans and questions").addSubcommands(more));
+    }
+
+    /// Returns the command to register for the app. All that it has is also under `more`.
+    SlashCommandData global() {
+        return root().setContexts(InteractionContextType.GUILD).addSubcommands(subcommands(GLOBAL::contains));
+    }
+
+    private static SlashCommandData root() {
+        return Commands.slash(ROOT, "Ask about your etcd clusters, or for a change");
+    }
+
+    private List<SubcommandData> subcommands(Predicate<String> names) {
+        return byName.entrySet().stream()
+                .filter(named -> names.test(named.getKey()))
+                .map(named -> subcommand(named.getKey(), named.getValue()))
+                .toList();
     }
 
     private static String name(String head) {

@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord.inbound;
 
 import java.util.Set;
+import net.dv8tion.jda.api.JDA;
 import net.dv8tion.jda.api.entities.Guild;
 import net.dv8tion.jda.api.events.GenericEvent;
 import net.dv8tion.jda.api.events.RawGatewayEvent;
@@ -11,11 +12,12 @@ import net.dv8tion.jda.api.events.interaction.command.CommandAutoCompleteInterac
 import net.dv8tion.jda.api.events.interaction.command.SlashCommandInteractionEvent;
 import net.dv8tion.jda.api.events.interaction.component.ButtonInteractionEvent;
 import net.dv8tion.jda.api.events.message.MessageReceivedEvent;
+import net.dv8tion.jda.api.events.session.ReadyEvent;
 import net.dv8tion.jda.api.hooks.EventListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Dispatches Discord's events by type. Registers `/quorate` only in the guilds that the bot serves.
+/// Dispatches Discord's events by type. Registers the whole `/quorate` only in the guilds that the bot serves.
 final class EventRouter implements EventListener {
     private static final Logger LOG = LoggerFactory.getLogger(EventRouter.class);
 
@@ -44,10 +46,21 @@ final class EventRouter implements EventListener {
             case CommandAutoCompleteInteractionEvent typing -> interactions.completing(typing);
             case ButtonInteractionEvent click -> clicks.clicked(click);
             case ModalInteractionEvent form -> clicks.submitted(form);
+            case ReadyEvent ready -> connected(ready.getJDA());
             case GuildReadyEvent there -> entered(there.getGuild());
             case GuildJoinEvent there -> entered(there.getGuild());
             default -> {}
         }
+    }
+
+    private void connected(JDA discord) {
+        discord.upsertCommand(tree.global())
+                .queue(
+                        _ -> {},
+                        why -> LOG.warn(
+                                "Discord did not take the global /{}: {}. Its commands also work under `more`",
+                                CommandTree.ROOT,
+                                why.getMessage()));
     }
 
     private void entered(Guild guild) {

@@ -3,6 +3,7 @@ package dev.quorate.chat.discord.fake;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The slash commands that the bot registers, for all guilds or for one.
 final class CommandRoutes {
@@ -16,6 +17,21 @@ final class CommandRoutes {
 
     Answer replaceGlobal(RestCall call) {
         return replace(call, "");
+    }
+
+    /// Creates a global command, or replaces the one of that name.
+    Answer upsertGlobal(RestCall call) {
+        own(call);
+        var violations = CommandRules.violations(List.of(call.body()));
+        if (!violations.isEmpty()) {
+            violationLog.addAll("commands", violations);
+            throw Refused.invalid(violations);
+        }
+        var made = made(call.body(), "");
+        var others = world.commands().getOrDefault("", List.of()).stream()
+                .filter(known -> !known.get("name").equals(made.get("name")));
+        world.commands().put("", Stream.concat(others, Stream.of(made)).toList());
+        return Answer.ok(made);
     }
 
     Answer replaceInGuild(RestCall call) {

@@ -47,6 +47,7 @@ final class Routes {
                 route("DELETE", MESSAGE, messages::delete, 5, SECOND),
                 route("POST", MESSAGE + "/threads", threads::fromMessage, 5, FIVE),
                 route("PUT", COMMANDS, commands::replaceGlobal, 5, FIVE),
+                route("POST", COMMANDS, commands::upsertGlobal, 5, FIVE),
                 route("GET", COMMANDS, commands::listGlobal, 5, FIVE),
                 route("PUT", GUILD_COMMANDS, commands::replaceInGuild, 5, FIVE),
                 route("GET", GUILD_COMMANDS, commands::listInGuild, 5, FIVE),

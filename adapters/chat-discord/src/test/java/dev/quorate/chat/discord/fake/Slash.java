@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +25,9 @@ final class Slash {
         this.path = List.of(words.split(" ", -1));
         this.command = offered(room).stream()
                 .filter(known -> Json.text(known, "name").equals(path.getFirst()))
-                .findFirst()
+                .min(Comparator.comparing(known -> path.size() > 1
+                        && Json.list(known, "options").stream()
+                                .noneMatch(option -> Json.text(option, "name").equals(path.get(1)))))
                 .orElseThrow(() -> new AssertionError("/" + path.getFirst() + " is not offered in " + room.id()));
         var found = command;
         for (var name : path.subList(1, path.size())) {

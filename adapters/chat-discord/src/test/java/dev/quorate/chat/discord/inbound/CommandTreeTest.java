@@ -33,9 +33,7 @@ final class CommandTreeTest {
         assertThat(data.getName()).isEqualTo("quorate");
         assertThat(data.getSubcommands())
                 .extracting(SubcommandData::getName)
-                .contains("replace-member", "recover-cluster-from", "approve", "deny", "health", "help")
-                .hasSize(Listener.grammar().offers().size());
-        assertThat(data.getSubcommandGroups()).isEmpty();
+                .contains("replace-member", "recover-cluster-from", "approve", "deny", "health", "help");
         var replace = data.getSubcommands().getFirst();
         assertThat(replace.getOptions())
                 .extracting(option ->
@@ -45,15 +43,19 @@ final class CommandTreeTest {
         assertThat(tree.find("quorate replace")).isEmpty();
     }
 
-    void commands_that_discord_has_no_room_for_go_into_a_group_and_the_others_keep_their_names() {
-        var tree = new CommandTree(grammar(30, "replace", "add", "move").offers());
+    @Test
+    void new_commands_go_under_more_and_move_no_other() {
+        var tree = new CommandTree(grammar(15, "replace", "add", "move").offers());
         assertThat(tree.data().getSubcommandGroups())
                 .extracting(SubcommandGroupData::getName)
                 .containsExactly("more");
         assertThat(tree.data().getSubcommands())
                 .extracting(SubcommandData::getName)
-                .contains("approve", "health", "add-thing-1");
-        assertThat(tree.find("quorate more add-thing-28")).map(Offer::head).contains("add thing 28");
+                .containsExactlyElementsOf(new CommandTree(grammar(0).offers())
+                        .data().getSubcommands().stream()
+                                .map(SubcommandData::getName)
+                                .toList());
+        assertThat(tree.find("quorate more add-thing-13")).map(Offer::head).contains("add thing 13");
     }
 
     @Test

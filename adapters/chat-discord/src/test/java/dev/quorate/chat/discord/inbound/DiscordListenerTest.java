@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import net.dv8tion.jda.api.interactions.commands.build.SubcommandData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -137,6 +138,8 @@ final class DiscordListenerTest {
     @Test
     void each_command_filled_in_is_parsed_as_its_sentence() {
         var filled = new HashMap<String, Integer>();
+        var onTop = new CommandTree(Listener.grammar().offers())
+                .data().getSubcommands().stream().map(SubcommandData::getName).toList();
         for (var offer : Listener.grammar().offers()) {
             var values = new ArrayList<Object>();
             var map = new HashMap<String, String>();
@@ -145,7 +148,9 @@ final class DiscordListenerTest {
                 values.add(field.name());
                 values.add(sample(field));
             });
-            var used = alice.commands(ROOM, "quorate " + offer.head().replace(' ', '-'), values.toArray());
+            var name = offer.head().replace(' ', '-');
+            var used = alice.commands(
+                    ROOM, (onTop.contains(name) ? "quorate " : "quorate more ") + name, values.toArray());
             used.awaitAnswer();
             filled.merge(offer.sentence(map), 1, Integer::sum);
         }
