@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /// between calls is passed as arguments or on stdin.
 enum Script {
     LOOK("look", "containers"),
+    EXAMINE("examine"),
     FENCE("fence", "containers"),
     START("start", "unmask"),
     RELOAD("reload", "unmask"),
@@ -80,7 +81,7 @@ enum Script {
                     ENABLE,
                     RECEIVE_SNAPSHOT,
                     RESTORE_DATA -> true;
-            case LOOK, TRY, LOG_END, DATABASE_END, READ_AHEAD, JOURNAL_REST, FOLLOW, READY, AFTER_ACT -> false;
+            case LOOK, EXAMINE, TRY, LOG_END, DATABASE_END, READ_AHEAD, JOURNAL_REST, FOLLOW, READY, AFTER_ACT -> false;
         };
     }
 

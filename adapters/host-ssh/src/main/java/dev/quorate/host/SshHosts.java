@@ -2,6 +2,7 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
@@ -69,6 +70,11 @@ public final class SshHosts implements HostPort, AutoCloseable {
     @Override
     public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
         return look.at(host, link(host), focus, Deadline.in(deadline));
+    }
+
+    @Override
+    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return new Exam(host, redaction).take(link(host.address()), Deadline.in(deadline));
     }
 
     @Override

@@ -53,7 +53,7 @@ record SymptomsReading(Report report, Report directory) {
                         .flatMap(file -> certificate(path, file.text("certificate"))));
     }
 
-    private static Optional<Symptoms.Certificate> certificate(String path, String text) {
+    static Optional<Symptoms.Certificate> certificate(String path, String text) {
         try {
             var found = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)));

@@ -1,13 +1,122 @@
 package dev.quorate.core.cluster;
 
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
-/// What is read on a host only to find a cause.
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+/// What is read on a host only to find a cause. What could not be read is empty, never zero.
 ///
-/// - `log`: the last lines, the oldest first
+/// - `log`: the last lines without stack traces, the oldest first
+/// - `certificates`: the files that etcd's settings name, if they hold a certificate
+/// - `disks`: the file system of the data directory, then that of the log if it lies on another
+/// - `files`: the database, the snapshots and the log files of the member
+/// - `addresses`: the host's own IP addresses
+/// - `listeners`: who listens at the ports that etcd's settings name
 
-public record HostExam(List<LogLine> log) {
+public record HostExam(
+        List<LogLine> log,
+        Map<Role, Symptoms.Certificate> certificates,
+        List<FileSystem> disks,
+        List<SizedFile> files,
+        Optional<Memory> memory,
+        Optional<EtcdProcess> process,
+        List<String> addresses,
+        List<Listener> listeners) {
 
     public HostExam {
         log = List.copyOf(log);
+        certificates = Collections.unmodifiableSortedMap(new TreeMap<>(certificates));
+        disks = List.copyOf(disks);
+        files = List.copyOf(files);
+        addresses = List.copyOf(addresses);
+        listeners = List.copyOf(listeners);
     }
+
+    public HostExam(List<LogLine> log) {
+        this(log, Map.of(), List.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+    }
+
+    public HostExam with(Map<Role, Symptoms.Certificate> found) {
+        return new HostExam(log, found, disks, files, memory, process, addresses, listeners);
+    }
+
+    public HostExam with(FileSystem disk) {
+        return new HostExam(log, certificates, List.of(disk), files, memory, process, addresses, listeners);
+    }
+
+    public HostExam with(Memory found) {
+        return new HostExam(log, certificates, disks, files, Optional.of(found), process, addresses, listeners);
+    }
+
+    public HostExam with(EtcdProcess found) {
+        return new HostExam(log, certificates, disks, files, memory, Optional.of(found), addresses, listeners);
+    }
+
+    /// What a certificate file is used for. Of a file with several authorities, the one that lasts longest counts.
+    public enum Role {
+        /// `--cert-file`, which etcd shows its clients.
+        SERVER,
+        /// `--peer-cert-file`, which it shows the other members.
+        PEER,
+        /// `--trusted-ca-file`
+        CLIENT_CA,
+        /// `--peer-trusted-ca-file`
+        PEER_CA,
+        /// kubeadm's `apiserver-etcd-client`
+        API_SERVER_CLIENT,
+        /// kubeadm's `etcd-healthcheck-client`
+        HEALTHCHECK_CLIENT
+    }
+
+    /// `freeBytes` leaves out what is reserved for root. `inodes` is 0 where their number has no limit. `largest` are
+    /// the largest files that a short search found; it is made only on a disk that is almost full.
+    public record FileSystem(
+            String mountPoint,
+            String device,
+            long bytes,
+            long freeBytes,
+            long inodes,
+            long freeInodes,
+            boolean readOnly,
+            List<SizedFile> largest) {
+        public FileSystem {
+            largest = List.copyOf(largest);
+        }
+    }
+
+    public record SizedFile(String path, long bytes) {}
+
+    /// The host's memory. `limits` are those of etcd's unit or container in bytes, by the name of their setting.
+    public record Memory(long bytes, long availableBytes, SortedMap<String, Long> limits) {
+        public Memory {
+            limits = new TreeMap<>(limits);
+        }
+    }
+
+    /// The running etcd. `started` is by the host's clock. `throttling` is known where it has a CPU limit.
+    public record EtcdProcess(
+            long pid,
+            State state,
+            Instant started,
+            long residentBytes,
+            long openFiles,
+            long mostOpenFiles,
+            Optional<Throttling> throttling) {
+
+        public enum State {
+            RUNNING,
+            /// By SIGSTOP or a debugger.
+            STOPPED,
+            /// With its control group, as by `docker pause` or `systemctl freeze`.
+            FROZEN
+        }
+    }
+
+    /// In how many of the scheduler's `periods` since its start etcd used up its limit of `cpus`.
+    public record Throttling(double cpus, long periods, long throttledPeriods) {}
+
+    public record Listener(int port, long pid, String program) {}
 }

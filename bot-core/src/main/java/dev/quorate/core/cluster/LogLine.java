@@ -1,18 +1,96 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
-import java.util.Locale;
-/// A line of etcd's log, or of what systemd or the kernel say about etcd, without secrets.
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// A line of etcd's log, or of what others say about etcd, without secrets. `at` is by the host's clock.
 
-public record LogLine(Instant at, String text) {
+public record LogLine(Instant at, Source source, String text) {
+    private static final int LONGEST_GIST = 200;
 
-    /// Returns what the line says, short enough to be quoted in a message.
-    public String gist() {
-        return text;
+    /// A value may lack its closing quote, because long lines are cut.
+    private static final String VALUE = "\":\"((?:[^\"\\\\]++|\\\\.)*+)";
+
+    private static final Pattern LEVEL = Pattern.compile("^\\{\"level" + VALUE);
+    private static final Pattern MESSAGE = Pattern.compile("\"msg" + VALUE);
+    private static final Pattern ERROR = Pattern.compile("\"(?:error|reason|err)" + VALUE);
+    private static final Pattern TOOK = Pattern.compile("\"(?:took|exceeded-duration)" + VALUE);
+
+    /// etcd up to 3.4: `2026-01-02 03:04:05.678901 C | etcdmain: `.
+    private static final Pattern PLAIN = Pattern.compile("^\\d{4}-\\d\\d-\\d\\d [\\d:.]+ ([A-Z]) \\| (?:[\\w/]+: )?");
+
+    /// Its raft library: `raft2026/01/02 03:04:05 INFO: `.
+    private static final Pattern RAFT = Pattern.compile("^raft\\d{4}/\\d\\d/\\d\\d [\\d:.]+ (?:([A-Z])[A-Z]+: )?");
+
+    /// Kubernetes: `E0102 03:04:05.678901  812 file.go:187] `.
+    private static final Pattern KLOG = Pattern.compile("^([IWEF])\\d{4} [\\d:.]+ +\\d+ \\S+\\] ");
+
+    /// The journal gets etcd's plain lines without their level, so the words must tell.
+    private static final Pattern ALARMING = Pattern.compile(
+            "(?i)\\b(panic|fatal|error|fail(ed|ure)?|cannot|could not|unable|denied|refused|rejected|mismatch|timed"
+                + " out|timeout|killed|out of memory|too (long|high|quickly)|not defined|no space|corrupt\\w*)\\b(?!"
+                + " =)");
+
+    /// Who wrote a line.
+    public enum Source {
+        ETCD,
+        SYSTEMD,
+        KERNEL,
+        KUBELET
     }
 
-    /// Whether it was logged as a warning or worse.
+    /// Creates a line that etcd wrote.
+    public LogLine(Instant at, String text) {
+        this(at, Source.ETCD, text);
+    }
+
+    /// Returns what the line says, without its time and level. Of JSON that is the message and the error.
+    public String message() {
+        var message = first(LEVEL).flatMap(_ -> first(MESSAGE));
+        if (message.isEmpty()) {
+            return prefix().map(found -> text.substring(found.end()))
+                    .orElse(text)
+                    .strip();
+        }
+        var whole = message.get()
+                + first(TOOK).map(took -> " (" + took + ")").orElse("")
+                + first(ERROR).map(error -> ": " + error).orElse("");
+        return whole.replace("\\\"", "\"").replace("\\n", " ").strip();
+    }
+
+    /// Returns the message, short enough to be quoted. A long one loses its middle, because the error stands last.
+    public String gist() {
+        var message = message();
+        var length = message.codePointCount(0, message.length());
+        return length <= LONGEST_GIST
+                ? message
+                : message.substring(0, message.offsetByCodePoints(0, LONGEST_GIST / 2)) + " ... "
+                        + message.substring(message.offsetByCodePoints(0, length - LONGEST_GIST / 2 + 5));
+    }
+
+    /// Whether it was logged as a warning or worse. Where a line has no level, whether it reads like one.
     public boolean isTrouble() {
-        return text.toLowerCase(Locale.ROOT).matches(".*(warn|error|fatal|panic|fail).*");
+        return source == Source.KERNEL
+                || first(LEVEL)
+                        .map(level -> !level.equals("info") && !level.equals("debug"))
+                        .or(() -> prefix().map(found -> found.group(1)).map("WECFP"::contains))
+                        .orElseGet(() -> ALARMING.matcher(text).find());
+    }
+
+    /// Whether the line has these words, as logged or in its message.
+    public boolean says(Pattern words) {
+        return words.matcher(text).find() || words.matcher(message()).find();
+    }
+
+    private Optional<String> first(Pattern field) {
+        return field.matcher(text).results().findFirst().map(found -> found.group(1));
+    }
+
+    private Optional<MatchResult> prefix() {
+        return Stream.of(PLAIN, RAFT, KLOG)
+                .flatMap(form -> form.matcher(text).results().limit(1))
+                .findFirst();
     }
 }

@@ -3,15 +3,31 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 /// Reads on the hosts what only a diagnosis needs.
 
 record HostExams(Watched cluster, Clock clock) {
+    private static final Duration DEADLINE = Duration.ofSeconds(3);
 
-    /// Examines these hosts in parallel. One that does not answer in time gets no entry.
+    /// Examines these hosts in parallel. One that the look did not reach, or that does not answer in time, gets no
+    /// entry.
     Map<Address, HostExam> of(List<Address> hosts, ClusterState seen) throws InterruptedException {
-        return Map.of();
+        var exams = new ConcurrentHashMap<Address, HostExam>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var _ = Observer.all(hosts.stream()
+                    .flatMap(host -> seen.host(host).stream())
+                    .filter(HostView.Reached.class::isInstance)
+                    .map(HostView.Reached.class::cast)
+                    .map(host -> threads.submit(
+                            () -> cluster.hosts().examine(host, DEADLINE).map(exam -> exams.put(host.address(), exam))))
+                    .toList());
+        }
+        return exams;
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.core.port;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
@@ -18,6 +19,12 @@ public interface HostPort {
     /// `focus` if present, and are discovered otherwise. Never throws because of the host; returns within the
     /// deadline.
     HostView look(Address host, Optional<HostFocus> focus, Duration deadline);
+
+    /// Reads in one visit what may explain a fault of the etcd that this look found. Changes nothing, never throws
+    /// because of the host, and returns within the deadline; empty if the host did not answer.
+    default Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return Optional.empty();
+    }
 
     /// From now on, reaches the host `name` by dialing `configured`, with the login and the pinned key of that one.
     default void reachAs(Address name, Address configured) {}

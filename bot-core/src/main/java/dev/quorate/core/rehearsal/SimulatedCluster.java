@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -329,6 +330,11 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
                         copy.end(),
                         Optional.of(copy.database()).filter(_ -> world.version.generation() == Generation.V3)))
                 .orElseGet(() -> hosts.readLog(address, dataDirectory));
+    }
+
+    @Override
+    public synchronized Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return hosts.examine(host.address());
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
@@ -38,6 +39,10 @@ final class SimulatedHosts {
                         host.facts(host.log.map(world.raft::clusterOf).orElse(world.raft.id), focus.isPresent())))
                 .orElseGet(() -> new HostView.Unreached(
                         address, evidence, HostView.Obstacle.UNREACHABLE, noRoute(address), "Bring the host up."));
+    }
+
+    Optional<HostExam> examine(Address address) {
+        return reached(address).map(host -> SimulatedExam.of(host, world.raft, changeLog.now()));
     }
 
     Outcome act(Action.OnHost action, Duration deadline) {

@@ -2,6 +2,7 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
@@ -21,6 +22,11 @@ record FencedHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
     @Override
     public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
         return hosts.look(host, focus, deadline);
+    }
+
+    @Override
+    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return hosts.examine(host, deadline);
     }
 
     @Override

@@ -1,0 +1,130 @@
+package dev.quorate.host;
+
+import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.redaction.Redaction;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+/// The visit that examines a host: one run of examine.sh, for the unit and the files that a look has found.
+
+record Exam(HostView.Reached host, Redaction redaction) {
+    private static final Logger LOG = LoggerFactory.getLogger(Exam.class);
+    private static final Pattern PORT = Pattern.compile(":(\\d{1,5})(?:,|/|$)");
+
+    /// A visit that the host cuts short still gives what was read until then.
+    Optional<HostExam> take(SshConnection link, Deadline deadline) {
+        return link.run(command(), deadline) instanceof Answer.Exited exited ? read(exited.out()) : Optional.empty();
+    }
+
+    Optional<HostExam> read(String out) {
+        var report = Report.read(out);
+        try {
+            return report.has("clock")
+                    ? Optional.of(new ExamReading(report, redaction).exam(certificates()))
+                    : Optional.empty();
+        } catch (RuntimeException e) {
+            LOG.warn("what {} answers to an examination makes no sense", host.address(), e);
+            return Optional.empty();
+        }
+    }
+
+    Command command() {
+        var unit = host.unit();
+        var arguments = new ArrayList<>(List.of(
+                unit.map(UnitFacts::name).filter(ScriptArguments::isUnit).orElse(""),
+                host.facts()
+                        .data()
+                        .map(HostView.DataDirectory::path)
+                        .filter(ScriptArguments::isPath)
+                        .orElse(""),
+                Long.toString(unit.map(UnitFacts::mainPid).orElse(0L)),
+                ports(),
+                container()));
+        arguments.addAll(new TreeSet<>(certificates().values()));
+        return Command.of(Script.EXAMINE, arguments.toArray(String[]::new))
+                .withLogIn(unit.flatMap(UnitFacts::walDirectory)
+                        .filter(ScriptArguments::isPath)
+                        .orElse(""));
+    }
+
+    private String ports() {
+        return Stream.of(
+                        setting("ETCD_LISTEN_CLIENT_URLS").orElse(":2379"),
+                        setting("ETCD_LISTEN_PEER_URLS").orElse(":2380"),
+                        setting("ETCD_LISTEN_METRICS_URLS").orElse(""))
+                .flatMap(urls -> PORT.matcher(urls).results().map(port -> port.group(1)))
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    private Optional<String> setting(String variable) {
+        return host.unit().flatMap(unit -> unit.setting(variable));
+    }
+
+    /// Returns the engine and the name of a container whose output bypasses the unit's journal. Without a unit, the
+    /// script has to find the name.
+    private String container() {
+        if (host.facts().owner() instanceof HostView.Foreign(var manager)) {
+            return Stream.of("docker", "podman")
+                    .filter(manager.toLowerCase(Locale.ROOT)::contains)
+                    .findFirst()
+                    .orElse("");
+        }
+        return host.unit()
+                .flatMap(unit -> ContainerRun.of(unit.expanded(unit.arguments())))
+                .filter(ContainerRun::detaches)
+                .flatMap(run -> run.values("--name")
+                        .filter(ScriptArguments::isSuffix)
+                        .findFirst()
+                        .map(name -> run.engine() + " " + name))
+                .orElse("");
+    }
+
+    private Map<Role, String> certificates() {
+        var paths = new EnumMap<Role, String>(Role.class);
+        host.unit().ifPresent(unit -> {
+            for (var role : Role.values()) {
+                path(role, unit).filter(ScriptArguments::isPath).ifPresent(path -> paths.put(role, path));
+            }
+        });
+        return paths;
+    }
+
+    private static Optional<String> path(Role role, UnitFacts unit) {
+        return switch (role) {
+            case SERVER -> named(unit, "ETCD_CERT_FILE", "client-transport-security.cert-file");
+            case PEER -> named(unit, "ETCD_PEER_CERT_FILE", "peer-transport-security.cert-file");
+            case CLIENT_CA -> named(unit, "ETCD_TRUSTED_CA_FILE", "client-transport-security.trusted-ca-file");
+            case PEER_CA -> named(unit, "ETCD_PEER_TRUSTED_CA_FILE", "peer-transport-security.trusted-ca-file");
+            case API_SERVER_CLIENT -> ofKubeadm(unit, "apiserver-etcd-client.crt");
+            case HEALTHCHECK_CLIENT -> ofKubeadm(unit, "etcd/healthcheck-client.crt");
+        };
+    }
+
+    private static Optional<String> named(UnitFacts unit, String variable, String key) {
+        return unit.configFile().isPresent()
+                ? Optional.ofNullable(unit.configFile().get().settings().get(key))
+                : unit.onHost(variable);
+    }
+
+    /// kubeadm keeps all certificates under one folder, which can be configured.
+    private static Optional<String> ofKubeadm(UnitFacts unit, String file) {
+        var server = "etcd/server.crt";
+        return unit.onHost("ETCD_CERT_FILE")
+                .filter(path -> unit.isPod() && path.endsWith("/" + server))
+                .map(path -> path.substring(0, path.length() - server.length()) + file);
+    }
+}

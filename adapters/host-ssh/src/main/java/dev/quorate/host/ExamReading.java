@@ -1,0 +1,148 @@
+package dev.quorate.host;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.EtcdProcess;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.redaction.Redaction;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// Turns the report of examine.sh into values. A part that is missing or malformed is left out.
+
+record ExamReading(Report report, Redaction redaction) {
+    private static final String NUMBER = "(\\d{1,18})";
+    private static final int KIB = 1024;
+
+    /// Block size, blocks, free blocks, inodes and free inodes; on a second line the mount point, device and options.
+    private static final Pattern DISK = Pattern.compile((NUMBER + "\\s").repeat(5) + "(/\\S*) (\\S+) (\\S+)");
+
+    private static final Pattern FILE = Pattern.compile("(?m)^" + NUMBER + " (/.{1,300})$");
+    private static final Pattern LIMIT = Pattern.compile("(?m)^([A-Za-z.]{1,20})=" + NUMBER + "$");
+    private static final Pattern ADDRESS = Pattern.compile(" inet6? ([0-9a-f.:]{2,45})");
+    private static final Pattern LISTENER =
+            Pattern.compile(":(\\d{1,5}) .*?users:\\(\\(\"([^\"]{1,64})\",pid=" + NUMBER);
+
+    HostExam exam(Map<Role, String> certificateFiles) {
+        return new HostExam(
+                new ExamLog(report, redaction).lines(),
+                certificates(certificateFiles),
+                report.values("disk").stream()
+                        .distinct()
+                        .flatMap(disk -> disk(disk).stream())
+                        .toList(),
+                files(report.text("files")),
+                memory(),
+                process(),
+                all(ADDRESS, "addresses").map(found -> found.group(1)).toList(),
+                all(LISTENER, "listeners")
+                        .map(found -> new HostExam.Listener(
+                                Integer.parseInt(found.group(1)), number(found, 3), redaction.line(found.group(2))))
+                        .distinct()
+                        .toList());
+    }
+
+    private Map<Role, Symptoms.Certificate> certificates(Map<Role, String> files) {
+        var found = new EnumMap<Role, Symptoms.Certificate>(Role.class);
+        files.forEach((role, path) -> {
+            var pem = report.section("certificate-file", path)
+                    .map(file -> file.text("certificates"))
+                    .orElse("");
+            var inFile = Pattern.compile("(?=-----BEGIN )")
+                    .splitAsStream(pem)
+                    .flatMap(one -> SymptomsReading.certificate(path, one).stream());
+            var counting = role == Role.CLIENT_CA || role == Role.PEER_CA
+                    ? inFile.max(Comparator.comparing(Symptoms.Certificate::until))
+                    : inFile.findFirst();
+            counting.ifPresent(certificate -> found.put(role, certificate));
+        });
+        return found;
+    }
+
+    private Optional<HostExam.FileSystem> disk(String text) {
+        var parts = DISK.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        var options = List.of(parts.group(8).split(",", -1));
+        return Optional.of(new HostExam.FileSystem(
+                redaction.line(parts.group(6)),
+                redaction.line(parts.group(7)),
+                number(parts, 1) * number(parts, 2),
+                number(parts, 1) * number(parts, 3),
+                number(parts, 4),
+                number(parts, 5),
+                options.contains("ro") || options.contains("emergency_ro"),
+                report.section("largest-on", parts.group(6))
+                        .map(search -> files(search.text("largest")))
+                        .orElse(List.of())));
+    }
+
+    private List<HostExam.SizedFile> files(String text) {
+        return FILE.matcher(text)
+                .results()
+                .map(file -> new HostExam.SizedFile(redaction.line(file.group(2)), number(file, 1)))
+                .toList();
+    }
+
+    private Optional<HostExam.Memory> memory() {
+        var limits = new TreeMap<String, Long>();
+        all(LIMIT, "limits").forEach(limit -> limits.put(limit.group(1), number(limit, 2)));
+        return field("memory", "MemTotal:")
+                .flatMap(total -> field("memory", "MemAvailable:")
+                        .map(available -> new HostExam.Memory(total * KIB, available * KIB, limits)));
+    }
+
+    private Optional<EtcdProcess> process() {
+        return field("process", "Pid:")
+                .flatMap(pid -> field("process", "started")
+                        .map(started -> new EtcdProcess(
+                                pid,
+                                state(),
+                                Instant.ofEpochSecond(started),
+                                field("process", "VmRSS:").orElse(0L) * KIB,
+                                field("process", "open").orElse(0L),
+                                field("process", "Max open files").orElse(Long.MAX_VALUE),
+                                throttling())));
+    }
+
+    private EtcdProcess.State state() {
+        if (field("group", "frozen").orElse(0L) == 1) {
+            return EtcdProcess.State.FROZEN;
+        }
+        return report.text("process").lines().anyMatch(line -> line.matches("State:\\s+[Tt] .*"))
+                ? EtcdProcess.State.STOPPED
+                : EtcdProcess.State.RUNNING;
+    }
+
+    /// `cpu.max` is the one line that consists of two numbers: the quota and the period.
+    private Optional<HostExam.Throttling> throttling() {
+        return all(Pattern.compile("(?m)^" + NUMBER + " ([1-9]\\d{0,17})$"), "group")
+                .findFirst()
+                .map(most -> new HostExam.Throttling(
+                        (double) number(most, 1) / number(most, 2),
+                        field("group", "nr_periods").orElse(0L),
+                        field("group", "nr_throttled").orElse(0L)));
+    }
+
+    private Optional<Long> field(String key, String name) {
+        return all(Pattern.compile("(?m)^" + name + "[ \\t]+" + NUMBER + "\\b"), key)
+                .findFirst()
+                .map(found -> number(found, 1));
+    }
+
+    private Stream<MatchResult> all(Pattern pattern, String key) {
+        return report.values(key).stream().flatMap(text -> pattern.matcher(text).results());
+    }
+
+    private static long number(MatchResult found, int group) {
+        return Long.parseLong(found.group(group));
+    }
+}

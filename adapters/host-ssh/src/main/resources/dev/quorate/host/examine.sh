@@ -1,0 +1,121 @@
+# examine.sh UNIT DIRECTORY PID PORTS CONTAINER [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
+# An empty argument is "not known". CONTAINER is an engine, perhaps with a name, whose log is not in the journal.
+# Prints pairs of NUL-ended texts, as look.sh does. Whatever may hang has a time limit, and the data's disk comes last.
+PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
+LC_ALL=C; export LC_ALL
+set -u
+unit=$1 directory=$2 pid=$3 ports=$4 container=$5
+shift 5
+
+say() { printf '%s\0' "$@"; }
+briefly() { timeout -k 0.2 "$@" 2>/dev/null; }
+journal() { briefly 1 journalctl --quiet --no-pager --all --output=short-unix "$@"; }
+
+# The last lines of a log whose text begins after WORDS words. One crash of a Go program prints hundreds of stack frames;
+# only the first of the database library is kept, since it tells a damaged file from a bug. A long line is cut between
+# two words, so that no half of a secret is left, which nobody would recognize.
+digest() { # WORDS LINES
+  tr -d '\000' | awk -v words="$1" '
+    { text = $0; for (i = 0; i < words; i++) sub(/^[^ ]* ?/, "", text) }
+    text ~ /^(panic|fatal error|unexpected fault)/ { crashed = 1 }
+    crashed && text ~ /^[^ (]*\/b?bolt[.\/]/ { crashed = 0; print; next }
+    /^[ \t]/ || text ~ /^([ \t]|$|goroutine [0-9]|created by |runtime stack:|[a-z0-9]+ +0x[0-9a-f]+$|[^ ]+\(.*\)$)/ { next }
+    length > 1200 { $0 = substr($0, 1, 1200); sub(/[^ ,]*$/, "") }
+    { print }' | tail -n "$2" | tail -c 150000
+}
+
+# kubelet keeps a file for the running container and one for the container before it.
+pod_logs() {
+  ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null | head -n 2 | while IFS= read -r file; do
+    say container "$(tail -n 2000 -- "$file" | digest 3 150)"
+  done
+}
+
+container_log() {
+  engine=${container%% *} name=${container#* }
+  [ "$name" != "$engine" ] ||
+    name=$(briefly 1 "$engine" ps --all --format '{{.ID}} {{.Image}}' | awk '$2 ~ /(^|\/)etcd([:@]|$)/ { print $1; exit }')
+  [ -z "$name" ] || say container "$(timeout -k 0.2 1 "$engine" logs --timestamps --tail 2000 "$name" 2>&1 | digest 1 300)"
+}
+
+logs() {
+  case $unit in
+    kubelet.service)
+      pod_logs
+      say kubelet "$(journal --lines=500 --unit="$unit" |
+        grep -E ' systemd\[|command failed|[Ff]ailed to run [Kk]ubelet|: [EF][0-9]{4} .*(manifests/etcd|kube-system/etcd-)' | digest 3 30)"
+      ;;
+    '') [ -n "$container" ] || pod_logs; [ -z "$container" ] || container_log ;;
+    *)
+      own=$(journal --lines=1500 --unit="$unit" | digest 3 300)
+      say journal "$own"
+      # With the journal as its log driver, a container's lines are there already.
+      case $own in *'"caller":"'*) ;; *) [ -z "$container" ] || container_log ;; esac
+      ;;
+  esac
+  say kernel "$(journal --dmesg --lines=1000 --since=-24h |
+    grep -E 'Killed process [0-9]+ \(etcd|task etcd[^ ]* blocked|I/O error|-fs error|[Rr]emounting filesystem read-only|XFS.*([Cc]orrupt|[Ss]hut)' |
+    digest 3 20)"
+}
+
+# The main process of a container's unit is not etcd, but etcd holds the ports.
+process() {
+  filter=
+  for port in $ports; do filter="${filter:+$filter or }sport = :$port"; done
+  listeners=$(briefly 1 ss -Htlnp "( $filter )")
+  say listeners "$listeners"
+  case $(cat "/proc/$pid/comm" 2>/dev/null) in
+    etcd | etcd2) ;;
+    *) pid=$(printf '%s\n' "$listeners" | sed -n 's/.*(("etcd2\?",pid=\([0-9]*\).*/\1/p; T; q') ;;
+  esac
+  age=$(ps -o etimes= -p "$pid" 2>/dev/null) || return 0
+  set -- "/proc/$pid/fd"/*
+  say process "$(grep -hE '^(Pid:|State:|VmRSS:|Max open files)' "/proc/$pid/status" "/proc/$pid/limits"; echo "open $#"; echo "started $((now - age))")"
+  group=/sys/fs/cgroup$(sed -n 's/^0:://p' "/proc/$pid/cgroup")
+  say group "$(cat "$group/cgroup.events" "$group/cpu.stat" "$group/cpu.max" 2>/dev/null)"
+  say limits "memory.max=$(cat "$group/memory.max" 2>/dev/null)"
+}
+
+# The usual suspects are searched first, because the time may not be enough for a whole disk.
+largest() { # DIRECTORY MOUNT-POINT
+  device=$(stat -c %d -- "$1") top=$2
+  set -- "$1"
+  for place in /var/log /var/tmp /tmp /var/backups /root /home /var/lib "$top"; do
+    [ "$(stat -c %d -- "$place" 2>/dev/null)" != "$device" ] || set -- "$@" "$place"
+  done
+  briefly 0.4 stdbuf -oL find "$@" -xdev -type f -size +4M -printf '%k %p\n' |
+    sort -u | sort -rn | head -n 5 | while read -r kib file; do printf '%s %s\n' "$((kib * 1024))" "$file"; done
+}
+
+disk() { # DIRECTORY
+  near=$1
+  until [ -d "$near" ]; do near=${near%/*}; near=${near:-/}; done
+  space=$(briefly 1 stat -f -c '%S %b %a %c %d' -- "$near") || return 0
+  mount=$(briefly 1 findmnt --noheadings --raw --output TARGET,SOURCE,OPTIONS --target "$near" | tail -n 1)
+  [ "$mount" != "$known" ] || return 0
+  known=$mount
+  say disk "$space $mount"
+  # shellcheck disable=SC2086  # numbers
+  set -- $space
+  [ $(($3 * 10)) -ge "$2" ] || say largest-on "${mount%% *}" largest "$(largest "$near" "${mount%% *}")"
+}
+
+now=$(date +%s)
+say '' '' clock "$now"
+logs
+# A key in the same file stays there.
+for file; do
+  [ ! -f "$file" ] || say certificate-file "$file" certificates \
+    "$(sed -n '/^-----BEGIN CERTIFICATE-----/,/^-----END CERTIFICATE-----/p' "$file" | head -c 16384)"
+done
+say memory "$(grep '^Mem' /proc/meminfo)" addresses "$(ip -o address 2>/dev/null | head -n 500)"
+case $unit in
+  '' | kubelet.service) ;;
+  *) say limits "$(briefly 1 systemctl show --property=MemoryMax,MemoryLimit,LimitDATA,LimitAS -- "$unit")" ;;
+esac
+process
+[ -n "$directory" ] || exit 0
+known=none wal=${QUORATE_WAL:-$directory/member/wal}
+disk "$directory"
+[ -z "${QUORATE_WAL:-}" ] || disk "$wal"
+say files "$(briefly 1 stat -L -c '%s %n' -- "$directory/member/snap/db" "$wal"/*.wal "$directory/member/snap"/*.snap* | head -n 100)"

@@ -1,0 +1,124 @@
+package dev.quorate.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.EtcdProcess;
+import dev.quorate.core.cluster.HostExam.SizedFile;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.redaction.Redaction;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs examine.sh on this machine, and reads what hosts have answered to it.
+final class ExamTest {
+    @TempDir
+    private Path temporary;
+
+    @Test
+    void the_script_tells_the_disk_the_files_and_the_memory() throws Exception {
+        var database = Files.createDirectories(temporary.resolve("member/snap")).resolve("db");
+        Files.write(database, new byte[4096]);
+        var command = Command.of(Script.EXAMINE, "", temporary.toString(), "0", "1", "");
+        var shell = new ProcessBuilder("sh", "-c", command.line("root", Duration.ofMinutes(1))).start();
+        var out = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var exam = new ExamReading(Report.read(out), new Redaction()).exam(Map.of());
+        assertThat(exam.disks())
+                .extracting(HostExam.FileSystem::bytes, HostExam.FileSystem::readOnly)
+                .containsExactly(tuple(Files.getFileStore(temporary).getTotalSpace(), false));
+        assertThat(exam.files()).extracting(SizedFile::bytes).containsExactly(4096L);
+        assertThat(exam.memory()).isPresent();
+        assertThat(exam.process()).isEmpty();
+    }
+
+    @Test
+    void stack_frames_do_not_push_out_the_reason_of_a_crash() throws Exception {
+        var log = Files.writeString(temporary.resolve("log"), """
+            T stderr F unexpected fault address 0x7f5c
+            T stderr F
+            T stderr F go.etcd.io/bbolt.(*DB).page(0xc0, 0x2)
+            """ + """
+                T stderr F goroutine 1 [running]:
+                T stderr F go.etcd.io/bbolt.(*Tx).check(0xc0, {0x1, 0x2})
+                T stderr F \tgo.etcd.io/bbolt@v1.4.3/tx.go:12 +0x1d
+                T stderr F rax    0x0
+                """.repeat(200));
+        var script = Script.EXAMINE.text();
+        var digest = script.substring(script.indexOf("digest() {"), script.indexOf("# kubelet keeps"));
+        var shell = new ProcessBuilder("sh", "-c", digest + "digest 3 10")
+                .redirectInput(log.toFile())
+                .start();
+        assertThat(shell.inputReader().lines())
+                .containsExactly(
+                        "T stderr F unexpected fault address 0x7f5c",
+                        "T stderr F go.etcd.io/bbolt.(*DB).page(0xc0, 0x2)");
+    }
+
+    @Test
+    void logs_are_merged_by_time_and_lose_their_secrets() {
+        var log = exam(
+                        "journal",
+                        "100.000001 node2 systemd[1]: Starting etcd...\n"
+                                + "103.500000 node2 etcd[7]: password=hunter2hunter2",
+                        "container",
+                        "1970-01-01T00:01:41.25Z stderr F panic: no\nnot a line of a log",
+                        "kernel",
+                        "102.000000 node2 kernel: Out of memory: Killed process 7 (etcd)")
+                .log();
+        assertThat(log)
+                .extracting(line -> line.at().toEpochMilli(), LogLine::source)
+                .containsExactly(
+                        tuple(100_000L, Source.SYSTEMD),
+                        tuple(101_250L, Source.ETCD),
+                        tuple(102_000L, Source.KERNEL),
+                        tuple(103_500L, Source.ETCD));
+        assertThat(log.getLast().text()).startsWith("password=").doesNotContain("hunter2");
+    }
+
+    @Test
+    void a_process_has_its_state_and_its_limits() {
+        var exam = exam(
+                "memory", "MemTotal:  4000 kB\nMemFree: 1 kB\nMemAvailable:   100 kB",
+                "limits", "MemoryMax=infinity\nLimitDATA=125829120",
+                "listeners", "LISTEN 0 4096 [::]:2380 *:* users:((\"etcd\",pid=7,fd=3))",
+                "process", """
+                State:\tT (stopped)
+                Pid:\t7
+                VmRSS:\t  20 kB
+                Max open files  1024  4096  files
+                open 9
+                started 60\
+                """,
+                "group", "populated 1\nfrozen 0\nnr_periods 100\nnr_throttled 40\n50000 100000");
+        assertThat(exam.memory().orElseThrow().limits()).isEqualTo(Map.of("LimitDATA", 125_829_120L));
+        assertThat(exam.listeners()).containsExactly(new HostExam.Listener(2380, 7, "etcd"));
+        assertThat(exam.process())
+                .contains(new EtcdProcess(
+                        7,
+                        EtcdProcess.State.STOPPED,
+                        Instant.ofEpochSecond(60),
+                        20_480,
+                        9,
+                        1024,
+                        Optional.of(new HostExam.Throttling(0.5, 100, 40))));
+    }
+
+    @Test
+    void what_was_not_read_is_missing_and_not_zero() {
+        assertThat(exam("disk", "4096 10", "memory", "", "process", "Pid: x")).isEqualTo(new HostExam(List.of()));
+    }
+
+    private static HostExam exam(String... pairs) {
+        return new ExamReading(Report.read(String.join("\0", pairs) + "\0"), new Redaction()).exam(Map.of());
+    }
+}
