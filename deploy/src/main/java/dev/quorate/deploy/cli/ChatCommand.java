@@ -4,34 +4,71 @@ import dev.quorate.chat.console.ClientOptions;
 import dev.quorate.chat.console.ConsoleClient;
 import dev.quorate.deploy.config.ConfigurationFile;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// `quorate chat`: finds the socket and hands over to the console's own client.
-record ChatCommand(Call.Chat call, Streams streams) {
-    int run() {
-        return run(call.socket()
-                .orElseGet(() -> ConfigurationFile.readConsole(call.config()).socket()));
+record ChatCommand(Arguments given, Streams streams) implements Command {
+    private static final int LONGEST_TIMEOUT_SECONDS = 7 * 24 * 3600;
+
+    private static final Option<Path> SOCKET =
+            Option.file("--socket", "The bot's socket. Default: the configured one.");
+    private static final Option<String> ROOM = Option.text("--room", "ROOM", "The room to talk in, such as ops.");
+    private static final Option<String> AS = Option.text(
+            "--as", "PERSON", "Speak as this person, by name or login. Needs root and the setting allow-as.");
+    private static final Option<String> COMMAND = new Option<>(
+            List.of("-c", "--command"),
+            "COMMAND",
+            String.class,
+            "Send one command, print the answers until it has finished, and exit. `-c -` does that for each line of"
+                    + " the standard input, and ends each answer with an empty line.");
+    private static final Option<Boolean> NO_WAIT = Option.flag("--no-wait", "Exit as soon as the plan is posted.");
+    private static final Option<Integer> TIMEOUT =
+            Option.of("--timeout", "SECONDS", Integer.class, "Stop waiting after this time. A run goes on.");
+
+    static final Usage USAGE = Usage.of(
+                    "chat",
+                    "Talks to the running bot over its Unix socket.",
+                    (given, _, streams) -> new ChatCommand(given, streams))
+            .with(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, Option.JSON, NO_WAIT, TIMEOUT)
+            .asIn("chat", "chat -c 'replace member 10.0.1.2 because its disk died'");
+
+    @Override
+    public int run() {
+        return new ConsoleClient(options(), System.in, streams.out(), streams.err()).run();
     }
 
-    private int run(Path socket) {
-        var terminal = Streams.isTerminal();
-        var options = new ClientOptions(
-                socket,
-                call.room(),
-                call.as(),
-                call.command(),
-                call.json(),
-                call.noWait(),
-                call.timeout(),
-                terminal,
+    ClientOptions options() {
+        if (given.has(SOCKET) && given.has(Option.CONFIG)) {
+            throw given.wrong("Give either --config or --socket.");
+        }
+        if (!given.has(COMMAND) && (given.json() || given.has(NO_WAIT) || given.has(TIMEOUT))) {
+            throw given.wrong("--json, --no-wait and --timeout need -c COMMAND.");
+        }
+        if (given.get(TIMEOUT)
+                .filter(seconds -> seconds < 1 || seconds > LONGEST_TIMEOUT_SECONDS)
+                .isPresent()) {
+            throw given.wrong("--timeout must be 1 to " + LONGEST_TIMEOUT_SECONDS + " seconds.");
+        }
+        return new ClientOptions(
+                given.get(SOCKET)
+                        .orElseGet(() ->
+                                ConfigurationFile.readConsole(given.config()).socket()),
+                given.get(ROOM),
+                given.get(AS),
+                given.get(COMMAND),
+                given.json(),
+                given.isOn(NO_WAIT),
+                given.get(TIMEOUT).map(Duration::ofSeconds),
+                Streams.isTerminal(),
                 Streams.hasColor(),
                 Optional.of(stateFolder().resolve("history")),
                 ClientOptions.RECONNECT_TIMEOUT);
-        return new ConsoleClient(options, System.in, streams.out(), streams.err()).run();
     }
 
     /// Returns Quorate's folder in the XDG state directory.
-    static Path stateFolder() {
+    private static Path stateFolder() {
         var state = Optional.ofNullable(System.getenv("XDG_STATE_HOME"))
                 .filter(path -> path.startsWith("/"))
                 .map(Path::of)

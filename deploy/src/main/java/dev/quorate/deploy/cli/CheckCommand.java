@@ -18,21 +18,53 @@ import java.util.Optional;
 
 /// `quorate check`: checks everything that the configuration names, whether the repairs would work, and files that
 /// set up etcd on hosts. Without a configuration it checks only the files.
-record CheckCommand(Call.Check call, Clock clock, Streams streams) {
+record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock clock, Streams streams)
+        implements Command {
+    private static final Option<Boolean> SYNTAX =
+            Option.flag("--syntax", "Only read the configuration. Connect to nothing.");
+    private static final Operand FILES = Operand.any(
+            "FILES",
+            "Files that set up etcd on a host: units, environment files, static pods, Ignition and more. Without"
+                    + " --config, only these are checked.");
+
+    static final Usage USAGE = Usage.of("check", """
+        Tests the configuration, and whether repairs would work. Changes nothing.
+        It tries every endpoint, host and chat, and plans a replace, a recover and a restore. Exits 1 if one fails.
+
+        `check upgrade VERSION [CLUSTER]` tests whether etcd can be upgraded. Exits 1 if it cannot yet.\
+        """, CheckCommand::of)
+            .with(SYNTAX, Option.CONFIG, Option.JSON)
+            .taking(FILES)
+            .asIn("check", "check etcd.service etcd.env", "check upgrade 3.6");
+
     /// The timeout of each look.
     static final Duration LOOK = Duration.ofSeconds(10);
 
-    int run() throws InterruptedException {
-        return call.config().isPresent()
-                ? run(call.config().get())
-                : print(new FileCheck(List.of()).findings(call.files()));
+    private static Command of(Arguments given, Clock clock, Streams streams) {
+        if (given.has(SYNTAX)) {
+            return () -> {
+                var _ = ConfigurationFile.read(given.config());
+                return Exit.GOOD;
+            };
+        }
+        var words = given.all(FILES);
+        if (!words.isEmpty() && words.getFirst().equals("upgrade")) {
+            return CheckUpgradeCommand.of(given, words.subList(1, words.size()), clock, streams);
+        }
+        var config = words.isEmpty() ? Optional.of(given.config()) : given.get(Option.CONFIG);
+        return new CheckCommand(config, words.stream().map(Arguments::path).toList(), given.json(), clock, streams);
+    }
+
+    @Override
+    public int run() throws InterruptedException {
+        return config.isPresent() ? run(config.get()) : print(new FileCheck(List.of()).findings(files));
     }
 
     private int run(Path config) throws InterruptedException {
         var configuration = ConfigurationFile.read(config);
         var findings = findings(configuration, Optional.of(new Drills(configuration, new SystemResolver(), clock)));
         var code = print(findings);
-        if (!call.json()) {
+        if (!json) {
             streams.print(List.of("next: " + next(findings, config)));
         }
         return code;
@@ -55,9 +87,9 @@ record CheckCommand(Call.Check call, Clock clock, Streams streams) {
                             done -> waiting.done(
                                     done, connections.connectedClusters().size()),
                             drills));
-            if (!call.files().isEmpty()) {
+            if (!files.isEmpty()) {
                 var clusters = new ClusterLook(clock, LOOK).clusters(connections.connectedClusters());
-                findings.addAll(new FileCheck(clusters).findings(call.files()));
+                findings.addAll(new FileCheck(clusters).findings(files));
             }
             return findings;
         }
@@ -66,7 +98,7 @@ record CheckCommand(Call.Check call, Clock clock, Streams streams) {
     int print(List<Finding> findings) {
         var now = clock.now();
         streams.print(
-                call.json(),
+                json,
                 findings.stream().map(finding -> finding.json(now)).toList(),
                 findings.stream().map(CheckCommand::line).toList());
         return findings.stream().anyMatch(Finding::fails) ? Exit.BAD : Exit.GOOD;

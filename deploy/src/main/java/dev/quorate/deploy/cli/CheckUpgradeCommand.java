@@ -4,6 +4,7 @@ import dev.quorate.core.notice.UpgradeText;
 import dev.quorate.core.observe.UpgradeLook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.Answer;
+import dev.quorate.core.upgrade.Release;
 import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.check.Finding;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -12,14 +13,28 @@ import dev.quorate.deploy.wiring.ClusterConnections;
 import dev.quorate.deploy.wiring.SystemResolver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// `quorate check upgrade`: checks whether an upgrade will work for all clusters, or for the named one.
-record CheckUpgradeCommand(Call.CheckUpgrade call, Clock clock, Streams streams) {
-    int run() throws InterruptedException {
-        var configuration = ConfigurationFile.read(call.config());
+record CheckUpgradeCommand(Arguments given, Release to, Optional<String> cluster, Clock clock, Streams streams)
+        implements Command {
+    /// `words` follow `check upgrade`. That is no subcommand, because `upgrade` is a file's name in any later place.
+    static CheckUpgradeCommand of(Arguments given, List<String> words, Clock clock, Streams streams) {
+        var to = words.stream().findFirst().flatMap(Release::of);
+        if (to.isEmpty() || words.size() > 2) {
+            throw given.wrong(
+                    "`check upgrade` takes a version, such as 3.6, and at most one cluster. For a file named upgrade,"
+                            + " write ./upgrade.");
+        }
+        return new CheckUpgradeCommand(given, to.get(), words.stream().skip(1).findFirst(), clock, streams);
+    }
+
+    @Override
+    public int run() throws InterruptedException {
+        var configuration = ConfigurationFile.read(given.config());
         JavaLogging.redirect();
         try (var connections = new ClusterConnections(configuration, clock)) {
-            return check(connections.named(call.cluster(), call.config()));
+            return check(connections.named(cluster, given.config()));
         }
     }
 
@@ -32,15 +47,14 @@ record CheckUpgradeCommand(Call.CheckUpgrade call, Clock clock, Streams streams)
             try (var _ = streams.waiting("looking")) {
                 new ClusterLook(clock, CheckCommand.LOOK).at(connected);
             }
-            var seen = new UpgradeLook(connected.watched(new SystemResolver()), clock)
-                    .at(call.to(), streams.err()::println);
+            var seen = new UpgradeLook(connected.watched(new SystemResolver()), clock).at(to, streams.err()::println);
             var now = clock.now();
             streams.print(
-                    call.json(),
+                    given.json(),
                     findings(connected, seen.answer()).stream()
                             .map(finding -> finding.json(now))
                             .toList(),
-                    List.of(UpgradeText.of(seen.state(), call.to(), seen.answer())));
+                    List.of(UpgradeText.of(seen.state(), to, seen.answer())));
             exit = seen.answer() instanceof Answer.Ready || seen.answer() instanceof Answer.Reached ? exit : Exit.BAD;
         }
         return exit;
@@ -55,13 +69,11 @@ record CheckUpgradeCommand(Call.CheckUpgrade call, Clock clock, Streams streams)
             case Answer.Reached(var versions) -> findings.add(Finding.ok(about + "runs " + versions + " already"));
             case Answer.Ready(var found, var next, var unseen) -> {
                 findings.add(new Finding(
-                        Finding.Level.OK,
-                        about + "ready for etcd " + call.to() + ": " + found,
-                        String.join(" ", next)));
+                        Finding.Level.OK, about + "ready for etcd " + to + ": " + found, String.join(" ", next)));
                 unseen.forEach(one -> findings.add(Finding.warn(about + "settings not seen", one)));
             }
             case Answer.NotYet(var steps, var unseen) -> {
-                steps.forEach(step -> findings.add(Finding.fail(about + "not ready for etcd " + call.to(), step)));
+                steps.forEach(step -> findings.add(Finding.fail(about + "not ready for etcd " + to, step)));
                 unseen.forEach(one -> findings.add(Finding.warn(about + "settings not seen", one)));
             }
         }

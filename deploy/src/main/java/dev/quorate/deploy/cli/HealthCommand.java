@@ -30,13 +30,26 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// `quorate health`: the chat's `health` without a bot, for the configuration's clusters or for any endpoint.
-record HealthCommand(Call.Health call, Clock clock, Streams streams) {
+record HealthCommand(LookOptions call, Clock clock, Streams streams) implements Command {
+    private static final Operand CLUSTER =
+            Operand.optional("CLUSTER", "A configured cluster, or an endpoint. Default: all configured clusters.");
+
+    static final Usage USAGE = Usage.of(
+                    "health",
+                    "Shows which members are up. Needs no bot and no configuration.",
+                    (given, clock, streams) ->
+                            new HealthCommand(LookOptions.of(given, given.get(CLUSTER)), clock, streams))
+            .with(LookOptions.ALL)
+            .taking(CLUSTER)
+            .asIn("health", "health --endpoints 10.0.1.1:2379 --watch");
+
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
 
     /// `state` leaves out values that change in normal operation.
     private record Told(String cluster, boolean healthy, String text, String state) {}
 
-    int run() throws InterruptedException, CannotSetUp {
+    @Override
+    public int run() throws InterruptedException, CannotSetUp {
         JavaLogging.redirect();
         var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
         var unconfigured = call.config().isEmpty() && Setup.isFree(Usage.CONFIG);

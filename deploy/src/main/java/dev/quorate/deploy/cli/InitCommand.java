@@ -6,6 +6,7 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.setup.CannotSetUp;
 import dev.quorate.deploy.setup.Discovery;
+import dev.quorate.deploy.setup.Hints;
 import dev.quorate.deploy.setup.Setup;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,15 +15,39 @@ import java.util.Map;
 import java.util.Optional;
 
 /// `quorate init`: finds the cluster, writes the configuration, checks it, and says what comes next.
-record InitCommand(Call.Init call, Clock clock, Streams streams) {
-    int run() throws InterruptedException, CannotSetUp {
+record InitCommand(Arguments given, Clock clock, Streams streams) implements Command {
+    private static final Option<Path> CONFIG =
+            Option.file("--config", "The file to write. Default: " + Usage.CONFIG + " for root, else quorate.yaml.");
+    private static final Option<String> NAME = Option.text("--name", "NAME", "A name for the cluster. Default: main.");
+    private static final Option<String> PEOPLE =
+            Option.text("--people", "LOGINS", "Who may ask and approve, separated by commas.");
+    private static final Option<String> SSH_USER =
+            Option.text("--ssh-user", "USER", "The login on the hosts. Default: from ~/.ssh/config.");
+    private static final Option<String> TRUST =
+            Option.text("--trust", "FINGERPRINTS", "The host keys to pin, as SHA256:..., separated by commas.");
+    private static final Option<Boolean> NO_SSH =
+            Option.flag("--no-ssh", "Use only etcd's API. Never log in to a host.");
+    private static final Operand ENDPOINT = Operand.optional("ENDPOINT", "One member. Quorate finds the others.");
+
+    static final Usage USAGE = Usage.of(
+                    "init", "Finds your cluster and writes the configuration. Changes no host.", InitCommand::new)
+            .with(EtcdOptions.ALL)
+            .with(CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH)
+            .taking(ENDPOINT)
+            .asIn(
+                    "init 10.0.1.1:2379",
+                    "init --certs /etc/kubernetes/pki/etcd",
+                    "init --inventory hosts.ini --people alice,bob,carol");
+
+    @Override
+    public int run() throws InterruptedException, CannotSetUp {
         JavaLogging.redirect();
-        var config = call.config().orElse(Setup.isRoot() ? Usage.CONFIG : Path.of("quorate.yaml"));
-        var setup = new Setup(config, config.equals(Usage.CONFIG), call.choices(), System.getenv(), streams.dialog());
+        var config = given.get(CONFIG).orElse(Setup.isRoot() ? Usage.CONFIG : Path.of("quorate.yaml"));
+        var setup = new Setup(config, config.equals(Usage.CONFIG), choices(), System.getenv(), streams.dialog());
         streams.print(List.of("Looking for etcd ..."));
-        var written = setup.write(new Discovery(call.hints(), System.getenv(), streams.dialog(), clock).find());
+        var written = setup.write(new Discovery(hints(), System.getenv(), streams.dialog(), clock).find());
         var read = ConfigurationFile.read(config);
-        var check = new CheckCommand(new Call.Check(Optional.of(config), List.of(), false), clock, streams);
+        var check = new CheckCommand(Optional.of(config), List.of(), false, clock, streams);
         // Skips premature findings: the hosts do not have the new key yet, and the service creates the console's
         // folder.
         check.print(check.findings(withoutLogins(read), Optional.empty()).stream()
@@ -30,6 +55,19 @@ record InitCommand(Call.Init call, Clock clock, Streams streams) {
                         && !(written.forService() && finding.what().startsWith("console ")))
                 .toList());
         return streams.print(next(written, config));
+    }
+
+    private Hints hints() {
+        var hints = EtcdOptions.in(given);
+        return given.get(ENDPOINT)
+                .filter(word -> !word.isEmpty())
+                .map(hints::at)
+                .orElse(hints);
+    }
+
+    private Setup.Choices choices() {
+        return new Setup.Choices(
+                given.get(NAME), given.get(PEOPLE), given.get(SSH_USER), given.get(TRUST), given.has(NO_SSH));
     }
 
     private static Configuration withoutLogins(Configuration read) {

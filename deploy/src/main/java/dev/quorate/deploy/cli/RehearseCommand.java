@@ -21,10 +21,9 @@ import dev.quorate.runbooks.Runbooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -32,7 +31,17 @@ import org.slf4j.LoggerFactory;
 
 /// `quorate rehearse`: the same engine, cards and rules on a cluster that exists only in memory. The user may speak as
 /// any of its people.
-record RehearseCommand(Path socket, Clock clock, Streams streams) {
+record RehearseCommand(Path socket, Clock clock, Streams streams) implements Command {
+    private static final Option<Path> SOCKET = Option.file(
+            "--socket",
+            "Play it yourself, with `quorate chat` on this socket. The room is ops. The people are alice, bob and"
+                    + " carol.");
+
+    static final Usage USAGE = Usage.of(
+                    "rehearse", "Plays a repair on a simulated cluster. Touches nothing real.", RehearseCommand::of)
+            .with(SOCKET)
+            .asIn("rehearse");
+
     private static final Logger LOG = LoggerFactory.getLogger(RehearseCommand.class);
     private static final String ROOM = "console:ops";
 
@@ -40,7 +49,14 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) {
         int whileServing() throws InterruptedException;
     }
 
-    int run() throws InterruptedException {
+    private static Command of(Arguments given, Clock clock, Streams streams) {
+        return given.get(SOCKET)
+                .<Command>map(socket -> new RehearseCommand(socket, clock, streams))
+                .orElse(() -> tour(clock, streams));
+    }
+
+    @Override
+    public int run() throws InterruptedException {
         return serve(new MemoryJournal().store(), () -> {
             LOG.info(
                     "quorate {} ready, 1 rehearsal cluster, console at {}",
@@ -52,7 +68,7 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) {
     }
 
     /// Plays the parts of alice and bob automatically, and keeps the record in a new folder.
-    static int tour(Clock clock, Streams streams) throws InterruptedException {
+    private static int tour(Clock clock, Streams streams) throws InterruptedException {
         try {
             var folder = Files.createTempDirectory("quorate-rehearsal-");
             var config = Files.writeString(folder.resolve("quorate.yaml"), "store: sqlite:record.db\n");
@@ -66,7 +82,7 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) {
     }
 
     private int play(Journal journal, Path config) {
-        if (say("alice", "replace member 10.0.1.2 because its disk was wiped") != Exit.GOOD) {
+        if (say("alice", "replace member 10.0.1.2 because its disk was wiped", "--no-wait") != Exit.GOOD) {
             return Exit.BAD;
         }
         var plan =
@@ -81,20 +97,12 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) {
         return code;
     }
 
-    private int say(String person, String command) {
+    private int say(String person, String command, String... options) {
         streams.print(List.of("", person + "> " + command));
-        return new ChatCommand(
-                        new Call.Chat(
-                                Usage.CONFIG,
-                                Optional.of(socket),
-                                Optional.empty(),
-                                Optional.of(person),
-                                Optional.of(command),
-                                false,
-                                person.equals("alice"),
-                                Optional.of(Duration.ofMinutes(1))),
-                        streams)
-                .run();
+        var words =
+                new ArrayList<>(List.of("chat", "--socket=" + socket, "--as=" + person, "--timeout=60", "-c", command));
+        words.addAll(List.of(options));
+        return new ChatCommand(Arguments.parse(words.toArray(String[]::new)), streams).run();
     }
 
     private int serve(Store store, Play play) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
@@ -8,38 +9,67 @@ import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
 import dev.quorate.deploy.provision.RenderedFiles;
 import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.runbooks.provision.HostForm;
+import dev.quorate.runbooks.provision.NewHost;
 import dev.quorate.runbooks.provision.Provisioning;
 import java.util.List;
-import java.util.Optional;
 
 /// `quorate render`: looks at a cluster and prints the files of a host that is to join it.
-record RenderCommand(Call.Render call, Clock clock, Streams streams) {
-    int run() throws InterruptedException {
-        var configuration = ConfigurationFile.read(call.config());
+record RenderCommand(Arguments given, Clock clock, Streams streams) implements Command {
+    private static final Option<HostForm> FORM = Option.of(
+            "--form",
+            "FORM",
+            HostForm.class,
+            "env, unit, config, quadlet, docker or kubeadm. Default: the files of Container Linux.");
+    private static final Operand CLUSTER = Operand.required("CLUSTER", "Its name in the configuration.");
+    private static final Operand NAME = Operand.required("NAME", "The name of the new member.");
+    private static final Operand ADDRESS =
+            Operand.required("ADDRESS", "The new host's IP address or DNS name, without a port.");
+
+    static final Usage USAGE = Usage.of(
+                    "render",
+                    "Prints the files that a new host needs to join a cluster. Changes nothing.",
+                    RenderCommand::new)
+            .with(FORM, Option.CONFIG, Option.JSON)
+            .taking(CLUSTER, NAME, ADDRESS)
+            .asIn("render prod node4 10.0.1.4 --form kubeadm");
+
+    @Override
+    public int run() throws InterruptedException {
+        var host = host();
+        var configuration = ConfigurationFile.read(given.config());
         JavaLogging.redirect();
         try (var connections = new ClusterConnections(configuration, clock)) {
-            return render(connections
-                    .named(Optional.of(call.cluster()), call.config())
-                    .getFirst());
+            return render(connections.named(given.get(CLUSTER), given.config()).getFirst(), host);
         }
     }
 
-    private int render(ConnectedCluster connected) throws InterruptedException {
+    private NewHost host() {
+        if (!NewHost.isName(given.word(NAME))) {
+            throw given.wrong("NAME may only contain letters, digits and ._:- and must not start with a dash.");
+        }
+        if (!NewHost.isAddress(given.word(ADDRESS))) {
+            throw given.wrong("ADDRESS must be the IP address or DNS name of one host, without a port.");
+        }
+        return new NewHost(given.word(NAME), new Address(given.word(ADDRESS)));
+    }
+
+    private int render(ConnectedCluster connected, NewHost host) throws InterruptedException {
         ClusterState seen;
         try (var _ = streams.waiting("looking")) {
             seen = new ClusterLook(clock, CheckCommand.LOOK).at(connected);
         }
-        return switch (Provisioning.of(seen, connected.inventory().id(), call.host())) {
+        return switch (Provisioning.of(seen, connected.inventory().id(), host)) {
             case Provisioning.Fit(var rendering) -> {
-                var files = new RenderedFiles(call.host(), rendering, call.form());
-                yield streams.print(call.json(), files.json(clock.now()), files.lines());
+                var files = new RenderedFiles(host, rendering, given.get(FORM));
+                yield streams.print(given.json(), files.json(clock.now()), files.lines());
             }
             case Provisioning.Unfit(var refusal) -> refuse(refusal);
         };
     }
 
     private int refuse(Refusal refusal) {
-        if (call.json()) {
+        if (given.json()) {
             streams.print(List.of(RenderedFiles.json(clock.now(), refusal).toString()));
             return Exit.BAD;
         }

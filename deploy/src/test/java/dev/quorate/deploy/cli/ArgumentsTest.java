@@ -2,161 +2,183 @@ package dev.quorate.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Address;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.Release;
 import dev.quorate.deploy.record.RunList;
-import dev.quorate.runbooks.provision.NewHost;
+import dev.quorate.deploy.wiring.SystemClock;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ArgumentsTest {
-    private static final Path FILE = Path.of("q.yaml");
+    private static final Optional<Path> FILE = Optional.of(Path.of("q.yaml"));
+    private static final String ETCD = "--endpoints --inventory --certs --cacert --cert --key --user --password-file";
 
-    private static Call parse(String line) {
-        return Arguments.parse(line.isEmpty() ? new String[0] : line.split(" ", -1));
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    private final Streams streams = new Streams(stream, stream);
+    private final Clock clock = new SystemClock();
+
+    private Command parse(String line) {
+        return Arguments.parse(line.split(" ", -1)).command(clock, streams);
+    }
+
+    private String run(int exit, String line) {
+        printed.reset();
+        assertThat(new Cli(stream, stream).run(line.split(" ", -1))).isEqualTo(exit);
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rehearse, --socket",
+        "init, --config --name --people --ssh-user --trust --no-ssh " + ETCD,
+        "health, --config --json --watch " + ETCD,
+        "diagnose, --config --json --watch --cluster " + ETCD,
+        "serve, --config",
+        "check, --syntax --config --json",
+        "render, --form --config --json",
+        "chat, --config --socket --room --as -c --command --json --no-wait --timeout",
+        "record list, --since --cluster --limit --config --json",
+        "record show, --config --json",
+        "record export, --config --format",
+        "record verify, --config --checkpoint"
+    })
+    void no_option_is_ever_dropped(String command, String options) {
+        assertThat(Program.commands()
+                        .filter(spec -> spec.qualifiedName(" ").equals("quorate " + command))
+                        .flatMap(spec -> spec.optionsMap().keySet().stream()))
+                .contains(options.split(" ", -1));
     }
 
     @Test
-    void each_command_of_the_manual_is_understood() {
-        assertThat(parse("serve --config q.yaml")).isEqualTo(new Call.Serve(FILE));
-        assertThat(parse("check --config=q.yaml")).isEqualTo(new Call.Check(Optional.of(FILE), List.of(), false));
-        assertThat(parse("check --json --config q.yaml")).isEqualTo(new Call.Check(Optional.of(FILE), List.of(), true));
-        assertThat(parse("check --config q.yaml a.conf b.yaml"))
-                .isEqualTo(new Call.Check(Optional.of(FILE), List.of(Path.of("a.conf"), Path.of("b.yaml")), false));
-        assertThat(parse("render --config q.yaml prod-eu node4 10.0.1.4 --json"))
-                .isEqualTo(new Call.Render(
-                        FILE, "prod-eu", new NewHost("node4", new Address("10.0.1.4")), true, Optional.empty()));
-        assertThat(parse("record list --config q.yaml"))
-                .isEqualTo(new Call.RecordList(FILE, false, RunList.Filter.ALL));
-        assertThat(parse("record show 7f3a --json --config q.yaml")).isEqualTo(new Call.RecordShow(FILE, "7f3a", true));
-        assertThat(parse("version")).isEqualTo(new Call.Version());
+    void every_command_has_an_example_that_is_understood() {
+        var word = Pattern.compile("'[^']*'|\\S+");
+        assertThat(Program.commands().map(spec -> (Usage) spec.userObject()))
+                .allSatisfy(usage -> assertThat(usage.examples()).isNotEmpty().allSatisfy(example -> {
+                    var words = word.matcher(example.replaceFirst(" [|>] .*", ""))
+                            .results()
+                            .map(found -> found.group())
+                            .toArray(String[]::new);
+                    assertThat(Arguments.parse(words).command(clock, streams)).isNotNull();
+                }));
     }
 
     @Test
-    void the_configuration_is_where_a_package_puts_it_unless_named() {
-        assertThat(parse("serve")).isEqualTo(new Call.Serve(Path.of("/etc/quorate/quorate.yaml")));
+    void files_are_checked_with_a_configuration_only_if_one_is_named() {
+        var files = List.of(Path.of("a.conf"), Path.of("b.yaml"));
         assertThat(parse("check"))
-                .isEqualTo(new Call.Check(Optional.of(Path.of("/etc/quorate/quorate.yaml")), List.of(), false));
+                .isEqualTo(check(Optional.of(Path.of("/etc/quorate/quorate.yaml")), List.of(), false));
+        assertThat(parse("check --json --config=q.yaml")).isEqualTo(check(FILE, List.of(), true));
+        assertThat(parse("check a.conf --config q.yaml b.yaml")).isEqualTo(check(FILE, files, false));
+        assertThat(parse("check --json a.conf b.yaml")).isEqualTo(check(Optional.empty(), files, true));
     }
 
-    @Test
-    void files_alone_are_checked_without_a_configuration() {
-        assertThat(parse("check --json a.conf"))
-                .isEqualTo(new Call.Check(Optional.empty(), List.of(Path.of("a.conf")), true));
+    private Command check(Optional<Path> config, List<Path> files, boolean json) {
+        return new CheckCommand(config, files, json, clock, streams);
     }
 
     @Test
     void an_upgrade_is_checked_for_one_cluster_or_all() {
-        assertThat(parse("check upgrade v3.6"))
-                .isEqualTo(new Call.CheckUpgrade(
-                        Path.of("/etc/quorate/quorate.yaml"), release("3.6"), Optional.empty(), false));
-        assertThat(parse("check --json upgrade 3.6.17 prod-eu --config q.yaml"))
-                .isEqualTo(new Call.CheckUpgrade(FILE, release("3.6.17"), Optional.of("prod-eu"), true));
-        assertThat(parse("check upgrade")).isInstanceOf(Call.Misuse.class);
-        assertThat(parse("check upgrade soon")).isInstanceOf(Call.Misuse.class);
-        assertThat(parse("check ./upgrade"))
-                .isEqualTo(new Call.Check(Optional.empty(), List.of(Path.of("./upgrade")), false));
-        assertThat(parse("check a.conf upgrade"))
-                .isEqualTo(new Call.Check(Optional.empty(), List.of(Path.of("a.conf"), Path.of("upgrade")), false));
-    }
-
-    private static Release release(String typed) {
-        return Release.of(typed).orElseThrow();
+        assertThat((CheckUpgradeCommand) parse("check upgrade v3.6"))
+                .returns(Release.of("3.6").orElseThrow(), CheckUpgradeCommand::to)
+                .returns(Optional.empty(), CheckUpgradeCommand::cluster);
+        assertThat((CheckUpgradeCommand) parse("check --json upgrade 3.6.17 prod-eu --config q.yaml"))
+                .returns(Release.of("3.6.17").orElseThrow(), CheckUpgradeCommand::to)
+                .returns(Optional.of("prod-eu"), CheckUpgradeCommand::cluster);
+        assertThat(parse("check ./upgrade")).isEqualTo(check(Optional.empty(), List.of(Path.of("./upgrade")), false));
+        assertThat(parse("check a.conf upgrade")).isInstanceOf(CheckCommand.class);
     }
 
     @Test
     void a_chat_takes_everything_at_once() {
-        assertThat(Arguments.parse(
-                        "chat",
-                        "--socket",
-                        "s",
-                        "--room",
-                        "ops",
-                        "--as",
-                        "bob",
-                        "-c",
-                        "health now",
-                        "--json",
-                        "--no-wait",
-                        "--timeout",
-                        "9"))
-                .isEqualTo(new Call.Chat(
-                        Usage.CONFIG,
-                        Optional.of(Path.of("s")),
-                        Optional.of("ops"),
-                        Optional.of("bob"),
-                        Optional.of("health now"),
-                        true,
-                        true,
-                        Optional.of(Duration.ofSeconds(9))));
+        var options = ((ChatCommand)
+                        parse("chat --socket s --room ops --as bob -c health --json --no-wait --timeout 9"))
+                .options();
+        assertThat(options.socket()).isEqualTo(Path.of("s"));
+        assertThat(List.of(options.room(), options.as(), options.command()))
+                .containsExactly(Optional.of("ops"), Optional.of("bob"), Optional.of("health"));
+        assertThat(options.json() && options.noWait()).isTrue();
+        assertThat(options.timeout()).contains(Duration.ofSeconds(9));
     }
 
     @Test
-    void a_chat_needs_nothing_but_a_configuration() {
-        assertThat(parse("chat --config q.yaml"))
-                .isEqualTo(new Call.Chat(
-                        FILE,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        false,
-                        false,
-                        Optional.empty()));
+    void runs_are_filtered_by_time_cluster_and_number() {
+        assertThat(((RecordListCommand) parse("record list")).filter()).isEqualTo(RunList.Filter.ALL);
+        assertThat(((RecordListCommand) parse("record list --since 2026-12-01 --cluster eu --limit 2")).filter())
+                .isEqualTo(new RunList.Filter(Instant.parse("2026-12-01T00:00:00Z"), Optional.of("eu"), 2));
+    }
+
+    @Test
+    void the_word_after_diagnose_is_a_member_and_no_cluster() {
+        var diagnose = (DiagnoseCommand) parse("diagnose node2 --endpoints 127.0.0.1:1");
+        assertThat(diagnose.member()).contains("node2");
+        assertThat(diagnose.call().cluster()).isEmpty();
+        assertThat(diagnose.call().hints().endpoints()).contains("127.0.0.1:1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"help", "--help", "-h"})
     void help_lists_every_command_and_the_exit_codes(String words) {
-        assertThat(((Call.Help) parse(words)).text())
-                .contains("serve", "check", "render", "chat", "record", "version", "Exit codes: 0 done or healthy");
+        assertThat(run(0, words))
+                .contains("serve", "check", "render", "chat", "record", "version", "Exit codes:\n  0  done");
     }
 
     @Test
     void help_on_a_command_is_the_same_both_ways() {
-        assertThat(parse("help record show")).isEqualTo(parse("record show --help"));
-        assertThat(((Call.Help) parse("help chat")).text()).contains("--no-wait", "--timeout=SECONDS", "--socket=FILE");
+        assertThat(run(0, "help record show")).isEqualTo(run(0, "record show --help"));
+        assertThat(run(0, "help chat")).contains("--no-wait", "--timeout=SECONDS", "--socket=FILE");
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "record                        | a command is missing; `quorate help record` shows what fits",
-                "srve                          | srve is not known, did you mean `serve`; `quorate help` shows what"
-                        + " fits",
-                "serve now                     | now does not belong here; `quorate help serve` shows what fits",
-                "serve --port 1                | --port 1 does not belong here; `quorate help serve` shows what fits",
-                "serve --config                | --config is missing or has no value; `quorate help serve` shows what"
-                        + " fits",
-                "serve --config a --config b   | --config is given twice; `quorate help serve` shows what fits",
-                "record show                   | RUN is missing or has no value; `quorate help record show` shows what"
-                        + " fits",
-                "record show a b               | b does not belong here; `quorate help record show` shows what fits",
-                "render prod-eu node4          | ADDRESS is missing or has no value; `quorate help render` shows what"
-                        + " fits",
-                "render p n/4 10.0.1.4         | NAME takes letters, digits and ._:- only, and no - in front; `quorate"
-                        + " help render` shows what fits",
-                "render p n4 10.0.1.4:2380     | ADDRESS takes the IP address or DNS name of one host, without a port;"
-                        + " `quorate help render` shows what fits",
-                "help srve                     | srve is not known, did you mean `serve`; `quorate help` shows what"
-                        + " fits",
-                "chat --config a --socket b    | --config and --socket both name a socket, write one of them; `quorate"
-                        + " help chat` shows what fits",
-                "chat --json                   | --json, --no-wait and --timeout go with -c COMMAND; `quorate help"
-                        + " chat` shows what fits",
-                "chat -c health --timeout soon | --timeout has a value that does not fit; `quorate help chat` shows"
-                        + " what fits",
-                "chat -c health --timeout 0    | --timeout takes 1 to 604800 seconds; `quorate help chat` shows what"
-                        + " fits"
-            })
-    void a_mistake_gets_one_line_and_the_way_to_help(String words, String line) {
-        assertThat(parse(words)).isEqualTo(new Call.Misuse("quorate: " + line));
+    @ValueSource(strings = {"manual", "completion bash", "completion zsh", "completion fish"})
+    void the_man_page_and_the_completions_know_commands_and_options(String line) {
+        assertThat(run(0, line)).contains("diagnose", "checkpoint");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        record                        | record        | Name a command: list, show, export, verify.
+        srve                          |               | Unknown command `srve`. Did you mean `serve`?
+        help srve                     |               | Unknown command `srve`. Did you mean `serve`?
+        serve now                     | serve         | Unexpected argument `now`.
+        serve --confg a               | serve         | Unknown option `--confg`. Did you mean `--config`?
+        serve --token hunter2         | serve         | Unknown option `--token`.
+        serve --token=hunter2         | serve         | Unknown option `--token`.
+        serve --config                | serve         | --config needs a value.
+        serve --config a --config b   | serve         | --config is given twice.
+        record show                   | record show   | RUN is missing.
+        record show a b               | record show   | Unexpected argument `b`.
+        record export a --format pdf  | record export | --format must be one of: md, html, json.
+        record list --limit 0         | record list   | --limit must be 1 or more.
+        record list --since soon      | record list   | --since must look like 30m
+        record verify --checkpoint 1  | record verify | --checkpoint must be a position
+        render prod-eu node4          | render        | ADDRESS is missing.
+        render p n/4 10.0.1.4         | render        | NAME may only contain
+        render p n4 10.0.1.4:2380     | render        | ADDRESS must be the IP address
+        check upgrade                 | check         | `check upgrade` takes a version
+        check upgrade soon            | check         | `check upgrade` takes a version
+        completion csh                | completion    | SHELL must be one of: bash, zsh, fish.
+        chat --config a --socket b    | chat          | Give either --config or --socket.
+        chat --json                   | chat          | --json, --no-wait and --timeout need -c COMMAND.
+        chat -c health --timeout soon | chat          | --timeout must be a whole number.
+        chat -c health --timeout 0    | chat          | --timeout must be 1 to 604800 seconds.
+        """)
+    void a_mistake_is_named_and_followed_by_the_way_to_help(String words, String topic, String mistake) {
+        assertThat(run(2, words))
+                .startsWith("quorate: " + mistake)
+                .endsWith("\nUsage and examples: quorate help" + (topic == null ? "" : " " + topic) + "\n")
+                .hasLineCount(2)
+                .doesNotContain("hunter2");
     }
 }

@@ -62,10 +62,11 @@ final class MainTest {
     }
 
     @Test
-    void wrong_usage_is_one_line_and_exit_code_2() {
+    void wrong_usage_is_exit_code_2() {
         assertThat(quorate("server")).isEqualTo(2);
         assertThat(err())
-                .isEqualTo("quorate: server is not known, did you mean `serve`; `quorate help` shows what fits\n");
+                .isEqualTo(
+                        "quorate: Unknown command `server`. Did you mean `serve`?\nUsage and examples: quorate help\n");
         assertThat(out()).isEmpty();
     }
 
@@ -192,7 +193,7 @@ final class MainTest {
     @CsvSource({"recrod list, record", "chekc --help, check", "record lsit, list"})
     void a_typo_gets_what_was_meant(String typed, String meant) {
         assertThat(quorate(typed.split(" ", -1))).isEqualTo(2);
-        assertThat(err()).containsPattern("did you mean .*" + meant);
+        assertThat(err()).containsPattern("Did you mean .*" + meant);
     }
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Wrong calls and wrong configurations of the program as it is shipped: exit code 2, and one line on stderr.
+/// Wrong calls and wrong configurations of the program as it is shipped: exit code 2, and the mistake on stderr.
 @Tag("lab")
 final class MisuseLabTest {
     private static final Duration SOON = Duration.ofSeconds(20);
@@ -70,8 +70,8 @@ final class MisuseLabTest {
 
     @Test
     void an_option_that_is_none() throws InterruptedException {
-        misused("--frobnicate does not belong here", "serve", "--frobnicate");
-        misused("chatt is not known, did you mean `chat`", "chatt");
+        misused("Unknown option `--frobnicate`.", "serve", "--frobnicate");
+        misused("Unknown command `chatt`. Did you mean `chat`?", "chatt");
     }
 
     private void wrong(Map<String, String> edits, String where, String what) throws InterruptedException {
@@ -85,7 +85,12 @@ final class MisuseLabTest {
             var ended = program.end(SOON);
             assertThat(ended.code()).as("%s", ended).isEqualTo(2);
             assertThat(ended.out()).as("%s", ended).isEmpty();
-            assertThat(ended.err()).as("%s", ended).singleElement().asString().contains(what);
+            assertThat(ended.err())
+                    .as("%s", ended)
+                    .hasSizeBetween(1, 2)
+                    .first()
+                    .asString()
+                    .contains(what);
             assertThat(ended.err()).noneMatch(LabBot::isOfAStackTrace);
             return ended.err().getFirst();
         }

@@ -1,52 +1,46 @@
 package dev.quorate.deploy.cli;
 
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// Generates the man page and the shell completions from the same command definitions as the help.
-final class Manuals {
-    private Manuals() {}
+/// `quorate completion`: tab completion for a shell.
+record CompletionCommand(Arguments given, Streams streams) implements Command {
+    private static final Operand SHELL = Operand.required("SHELL", "bash, zsh or fish.");
 
-    static String page() {
-        return ".TH QUORATE 1\n.SH NAME\nquorate \\- repair etcd from a chat, with the approval of a second person\n"
-                + commands()
-                        .map(command -> ".SH \"" + command.qualifiedName(" ").toUpperCase(Locale.ROOT) + "\"\n.nf\n"
-                                + command.commandLine()
-                                        .setUsageHelpWidth(72)
-                                        .getUsageMessage(CommandLine.Help.Ansi.OFF)
-                                        .replace("\\", "\\e")
-                                        .replace("-", "\\-")
-                                        .replaceAll("(?m)^", "\\\\&")
-                                + ".fi\n")
-                        .collect(Collectors.joining())
-                + ".SH FILES\n" + Usage.CONFIG + ", /var/lib/quorate, /usr/share/doc/quorate\n";
+    static final Usage USAGE = Usage.of(
+                    "completion",
+                    "Prints a script for tab completion.",
+                    (given, _, streams) -> new CompletionCommand(given, streams))
+            .taking(SHELL)
+            .asIn("completion bash");
+
+    @Override
+    public int run() {
+        return streams.print(List.of(script().stripTrailing()));
     }
 
-    static Optional<String> completion(String shell) {
-        return switch (shell) {
-            case "bash" -> Optional.of(AutoComplete.bash("quorate", new CommandLine(Usage.all())));
+    private String script() {
+        return switch (given.word(SHELL)) {
+            case "bash" -> AutoComplete.bash("quorate", Program.parser());
             case "zsh" ->
-                Optional.of(commands().toList().reversed().stream()
-                        .map(Manuals::zsh)
+                Program.commands().toList().reversed().stream()
+                        .map(CompletionCommand::zsh)
                         .collect(Collectors.joining(
                                 "",
                                 "#compdef quorate\ncase ${words[CURRENT-1]} in (" + String.join("|", fileOptions())
                                         + ") _files; return ;; esac\ncase \"quorate ${words[2,CURRENT-1]} \" in\n",
-                                "esac || _files\n")));
-            case "fish" -> Optional.of(commands().flatMap(Manuals::fish).collect(Collectors.joining("\n")));
-            default -> Optional.empty();
+                                "esac || _files\n"));
+            case "fish" -> Program.commands().flatMap(CompletionCommand::fish).collect(Collectors.joining("\n"));
+            default -> throw given.wrong("SHELL must be one of: bash, zsh, fish.");
         };
     }
 
     private static List<String> fileOptions() {
-        return commands()
+        return Program.commands()
                 .flatMap(command -> command.options().stream())
                 .filter(option -> option.paramLabel().equals("FILE"))
                 .map(OptionSpec::longestName)
@@ -69,9 +63,5 @@ final class Manuals {
                 command.options().stream()
                         .map(option -> start + "-l " + option.longestName().substring(2)
                                 + (option.arity().max() > 0 ? " -r" : "")));
-    }
-
-    private static Stream<CommandSpec> commands() {
-        return Usage.tree(new CommandLine(Usage.all()).getCommandSpec());
     }
 }

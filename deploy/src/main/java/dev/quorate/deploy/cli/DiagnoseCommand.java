@@ -1,0 +1,31 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.setup.CannotSetUp;
+import java.util.Optional;
+
+/// `quorate diagnose`: the chat's `diagnose` without a bot. An empty `member` means all members.
+record DiagnoseCommand(LookOptions call, Optional<String> member, Clock clock, Streams streams) implements Command {
+    private static final Option<String> CLUSTER =
+            Option.text("--cluster", "CLUSTER", "A configured cluster. Default: all of them.");
+    private static final Operand MEMBER =
+            Operand.optional("MEMBER", "A member's name, address or ID. Default: all members.");
+
+    static final Usage USAGE = Usage.of(
+                    "diagnose",
+                    "Finds out why a cluster is unhealthy, and says what to do. Changes nothing.",
+                    DiagnoseCommand::of)
+            .with(LookOptions.ALL)
+            .with(CLUSTER)
+            .taking(MEMBER)
+            .asIn("diagnose", "diagnose 10.0.1.2", "diagnose --endpoints 10.0.1.1:2379");
+
+    private static DiagnoseCommand of(Arguments given, Clock clock, Streams streams) {
+        return new DiagnoseCommand(LookOptions.of(given, given.get(CLUSTER)), given.get(MEMBER), clock, streams);
+    }
+
+    @Override
+    public int run() throws InterruptedException, CannotSetUp {
+        return new HealthCommand(call, clock, streams).run();
+    }
+}

@@ -1,0 +1,25 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.deploy.setup.Hints;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What `health` and `diagnose` look at, and how they print it. `config` is empty where none was named.
+record LookOptions(Optional<Path> config, Optional<String> cluster, Hints hints, boolean watch, boolean json) {
+    private static final Option<Boolean> WATCH = Option.flag("--watch", "Look every 2 s, and print each change.");
+
+    static final List<Option<?>> ALL = Stream.concat(
+                    EtcdOptions.ALL.stream(), Stream.<Option<?>>of(Option.CONFIG, Option.JSON, WATCH))
+            .toList();
+
+    static LookOptions of(Arguments given, Optional<String> cluster) {
+        return new LookOptions(
+                given.get(Option.CONFIG),
+                cluster.filter(word -> !word.isEmpty()),
+                EtcdOptions.in(given),
+                given.isOn(WATCH),
+                given.json());
+    }
+}

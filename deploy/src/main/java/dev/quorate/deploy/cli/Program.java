@@ -1,0 +1,76 @@
+package dev.quorate.deploy.cli;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/// All commands of `quorate`, in the order of its help.
+final class Program {
+    static final String WELCOME = """
+        quorate: Name a command. Quorate repairs etcd from a chat, after a second person has approved.
+          quorate rehearse   watch a repair on a simulated cluster
+          quorate init       write the configuration for your own cluster
+          quorate health     see which members are up
+        All commands: quorate help\
+        """;
+
+    private static final Usage USAGE = Usage.group(
+            "quorate",
+            "Repairs etcd from a chat, after a second person has approved.",
+            RehearseCommand.USAGE,
+            InitCommand.USAGE,
+            HealthCommand.USAGE,
+            DiagnoseCommand.USAGE,
+            ServeCommand.USAGE,
+            ChatCommand.USAGE,
+            CheckCommand.USAGE,
+            RenderCommand.USAGE,
+            Usage.group(
+                    "record",
+                    "Reads the record of all runs, also while the bot is running.",
+                    RecordListCommand.USAGE,
+                    RecordShowCommand.USAGE,
+                    RecordExportCommand.USAGE,
+                    RecordVerifyCommand.USAGE),
+            VersionCommand.USAGE,
+            CompletionCommand.USAGE,
+            ManualCommand.USAGE,
+            HelpCommand.USAGE);
+
+    private static final String EXIT_CODES = """
+        Exit codes:
+          0  done, or healthy
+          1  refused, denied, failed or unhealthy
+          2  wrong usage or configuration
+          3  timed out while waiting
+          4  a run has stopped and needs a person\
+        """;
+
+    private Program() {}
+
+    static CommandLine parser() {
+        var spec = USAGE.spec()
+                .addOption(OptionSpec.builder("-V", "--version")
+                        .versionHelp(true)
+                        .description("Print the version.")
+                        .build());
+        var help = spec.usageMessage();
+        help.footer(Stream.concat(Stream.of(help.footer()), EXIT_CODES.lines()).toArray(String[]::new));
+        return new CommandLine(spec)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Path.class, Arguments::path);
+    }
+
+    /// Every command, each before its subcommands.
+    static Stream<CommandSpec> commands() {
+        return tree(parser());
+    }
+
+    private static Stream<CommandSpec> tree(CommandLine command) {
+        return Stream.concat(
+                Stream.of(command.getCommandSpec()),
+                command.getSubcommands().values().stream().flatMap(Program::tree));
+    }
+}

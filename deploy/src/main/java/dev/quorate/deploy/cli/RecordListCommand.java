@@ -1,0 +1,46 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.record.RunList;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+
+/// `quorate record list`.
+record RecordListCommand(Arguments given, Clock clock, Streams streams) implements Command {
+    private static final Option<String> SINCE =
+            Option.text("--since", "TIME", "Only runs since then, such as 12h, 7d or 2026-12-01.");
+    private static final Option<String> CLUSTER = Option.text("--cluster", "CLUSTER", "Only the runs of this cluster.");
+    private static final Option<Integer> LIMIT = Option.of("--limit", "N", Integer.class, "Only the newest N runs.");
+
+    static final Usage USAGE = Usage.of("list", "Lists all runs, the newest first.", RecordListCommand::new)
+            .with(SINCE, CLUSTER, LIMIT, Option.CONFIG, Option.JSON)
+            .asIn("record list --since 7d --limit 20");
+
+    @Override
+    public int run() {
+        var filter = filter();
+        return new RecordReader(given.config(), streams).withJournal(journal -> {
+            var runs = RunList.of(journal, filter);
+            return streams.print(given.json(), runs.json(), runs.lines());
+        });
+    }
+
+    RunList.Filter filter() {
+        int limit = given.get(LIMIT).orElse(Integer.MAX_VALUE);
+        if (limit < 1) {
+            throw given.wrong("--limit must be 1 or more.");
+        }
+        return new RunList.Filter(given.get(SINCE).map(this::since).orElse(Instant.EPOCH), given.get(CLUSTER), limit);
+    }
+
+    private Instant since(String text) {
+        try {
+            return text.matches("(?i)\\d{1,5}[mhd]")
+                    ? clock.now().minus(Duration.parse((text.matches("(?i).*d") ? "P" : "PT") + text))
+                    : Instant.parse(text.contains(":") ? text : text + "T00:00:00Z");
+        } catch (DateTimeParseException _) {
+            throw given.wrong("--since must look like 30m, 12h, 7d, 2026-12-01 or 2026-12-01T03:00:00Z.");
+        }
+    }
+}

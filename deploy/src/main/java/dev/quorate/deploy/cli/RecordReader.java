@@ -1,0 +1,31 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.run.RunId;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.record.RunSelector;
+import dev.quorate.deploy.store.OpenStore;
+import dev.quorate.journal.SqlJournal;
+import java.nio.file.Path;
+import java.util.function.ToIntBiFunction;
+import java.util.function.ToIntFunction;
+
+/// Opens the configured store for the `record` commands. They work with or without a running bot.
+record RecordReader(Path config, Streams streams) {
+    static final Operand RUN = Operand.required("RUN", "The run's ID, or the first characters of its plan's digest.");
+
+    int withRun(String word, ToIntBiFunction<SqlJournal, RunId> reader) {
+        return withJournal(journal -> switch (RunSelector.in(journal, word)) {
+            case RunSelector.None(var line) -> streams.failed(line);
+            case RunSelector.One(var run) -> reader.applyAsInt(journal, run);
+        });
+    }
+
+    int withJournal(ToIntFunction<SqlJournal> reader) {
+        try (var journal = OpenStore.forReading(ConfigurationFile.readStore(config))) {
+            return reader.applyAsInt(journal);
+        } catch (JournalException e) {
+            return streams.failed(String.valueOf(e.getMessage()));
+        }
+    }
+}

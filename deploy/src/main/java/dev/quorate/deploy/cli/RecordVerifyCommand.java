@@ -1,0 +1,64 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.run.Checkpoint;
+import dev.quorate.deploy.record.RecordFile;
+import dev.quorate.journal.SqlJournal;
+import dev.quorate.journal.Verification;
+import java.util.List;
+import java.util.Optional;
+
+/// `quorate record verify`.
+record RecordVerifyCommand(Arguments given, Streams streams) implements Command {
+    private static final Option<String> CHECKPOINT = Option.text(
+            "--checkpoint",
+            "CHECKPOINT",
+            "A checkpoint that was posted at the end of a run. Also proves that nothing before it has been rewritten.");
+    private static final Operand FILE = Operand.optional("FILE", "An export in JSON. Default: the configured store.");
+
+    static final Usage USAGE = Usage.of("verify", """
+        Checks the record against its hashes.
+        If an event does not match, it names the first such event and exits 1.\
+        """, (given, _, streams) -> new RecordVerifyCommand(given, streams))
+            .with(Option.CONFIG, CHECKPOINT)
+            .taking(FILE)
+            .asIn("record verify");
+
+    @Override
+    public int run() {
+        var witness = given.get(CHECKPOINT).map(this::checkpoint);
+        return given.get(FILE)
+                .map(Arguments::path)
+                .map(export -> told(export.toString(), RecordFile.verify(export, witness), unproven(witness)))
+                .orElseGet(() -> new RecordReader(given.config(), streams)
+                        .withJournal(journal -> told("the record", verified(journal, witness), "")));
+    }
+
+    private Checkpoint checkpoint(String typed) {
+        return Checkpoint.of(typed)
+                .orElseThrow(() ->
+                        given.wrong("--checkpoint must be a position and one or two hashes of 16 to 64 hex digits,"
+                                + " separated by colons. Copy it from the chat."));
+    }
+
+    /// Returns a caveat for checkpoints from older versions, which lack the hash over the run.
+    private static String unproven(Optional<Checkpoint> witness) {
+        return witness.filter(kept -> kept.ofRun().isEmpty())
+                .map(kept -> "; of its events, the checkpoint proves the one at " + kept.position()
+                        + " alone: verify the store with it for the others")
+                .orElse("");
+    }
+
+    private Verification verified(SqlJournal journal, Optional<Checkpoint> witness) {
+        try (var _ = streams.waiting("verifying the record")) {
+            return journal.verify(witness);
+        }
+    }
+
+    private int told(String what, Verification verification, String but) {
+        return switch (verification) {
+            case Verification.Whole(var last) ->
+                streams.print(List.of(what + " fits its hashes, up to " + last.position() + ":" + last.head() + but));
+            case Verification.Broken(var first) -> streams.failed(what + " does not fit its hashes. " + first);
+        };
+    }
+}
