@@ -26,6 +26,7 @@ final class DoorsTest {
             "plan",
             "finding",
             "detect",
+            "question",
             "upgrade",
             "command",
             "approval",

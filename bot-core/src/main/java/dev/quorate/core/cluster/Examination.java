@@ -5,12 +5,26 @@ import java.util.Map;
 import java.util.Optional;
 /// What a look collects only to find causes. A host or an endpoint that was not examined has no entry.
 
-public record Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints) {
+public record Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs) {
     public static final Examination NONE = new Examination(Map.of(), Map.of());
 
     public Examination {
         hosts = Map.copyOf(hosts);
         endpoints = Map.copyOf(endpoints);
+        runs = List.copyOf(runs);
+    }
+
+    public Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints) {
+        this(hosts, endpoints, List.of());
+    }
+
+    public Examination beside(List<OpenRun> open) {
+        return new Examination(hosts, endpoints, open);
+    }
+
+    /// The one run that holds the cluster, if there is one.
+    public Optional<OpenRun> underWay() {
+        return runs.stream().filter(OpenRun::isUnderWay).findFirst();
     }
 
     public Optional<HostExam> of(Address host) {

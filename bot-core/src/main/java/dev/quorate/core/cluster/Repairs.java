@@ -1,5 +1,7 @@
 package dev.quorate.core.cluster;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /// The file names that a repair uses. These files are meant for one start, so any that are found later are leftovers,
@@ -21,5 +23,23 @@ public final class Repairs {
 
     public static boolean isOne(String fileName) {
         return OF_MANUALS.contains(fileName) || fileName.startsWith(PREFIX);
+    }
+
+    /// Lists the drop-ins left by a repair, whether ours or somebody else's, and the settings in them.
+    public static List<String> leftIn(ClusterState seen) {
+        var found = new ArrayList<String>();
+        for (var host : seen.hosts()) {
+            host.unit().ifPresent(unit -> {
+                unit.dropIns().stream()
+                        .filter(file -> isOne(file.fileName()))
+                        .forEach(file -> found.add(host.address() + ": " + file.path()));
+                unit.settingsFiles().forEach(file -> found.add(host.address() + ": " + file.path()));
+                if (unit.forcesNewCluster()) {
+                    found.add(host.address()
+                            + ": force-new-cluster is set; its next restart would throw every other member out");
+                }
+            });
+        }
+        return found;
     }
 }

@@ -83,8 +83,7 @@ public final class Colloquial {
     /// Checks whether a button may send this command as its user. Only a plan's card has buttons for votes and orders.
     public static boolean mayBeButton(String command) {
         return command.length() <= 75
-                && command.matches(
-                        "(health|members|status|brief|recheck|ask again|save snapshot|(replace|restart|promote) member)"
-                                + "( (?![A-Z]+\\b)[\\w.:-]+)*");
+                && command.matches("(diagnose|health|members|status|brief|recheck|ask again|save"
+                        + " snapshot|(replace|restart|promote) member)( (?![A-Z]+\\b)[\\w.:-]+)*");
     }
 }

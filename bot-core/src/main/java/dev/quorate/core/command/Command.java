@@ -1,5 +1,6 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Runbook;
 
@@ -11,6 +12,8 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
     record Asks(Runbook runbook) implements Meaning {}
 
     record Questions(ParsedCommand.Kind kind) implements Meaning {}
+
+    record Inquires(Question question) implements Meaning {}
 
     record Orders(ParsedCommand.Order order) implements Meaning {}
 
@@ -35,7 +38,7 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
     /// Its heading in the help.
     String kind() {
         return switch (meaning) {
-            case Questions _ -> "Questions:";
+            case Questions _, Inquires _ -> "Questions:";
             case Asks _, Previews _ -> "Plans:";
             case Orders _, Approves _, Denies _, Withdraws _, Rechecks _ -> "Votes and orders:";
         };

@@ -2,12 +2,14 @@ package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
+import dev.quorate.core.question.Questions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +27,9 @@ public final class Grammar {
     public Grammar(List<Runbook> runbooks) {
         runbooks.forEach(
                 runbook -> commands.add(new Command(runbook.phrase(), runbook.summary(), new Command.Asks(runbook))));
+        Questions.all()
+                .forEach(question -> commands.add(
+                        new Command(question.phrase(), question.summary(), new Command.Inquires(question))));
         commands.addAll(List.of(
                 Command.of(
                         "preview COMMAND:COMMAND",
@@ -49,14 +54,6 @@ public final class Grammar {
                         "abort PLAN:PLAN?",
                         "give up and take back what can be taken back",
                         new Command.Orders(ParsedCommand.Order.ABORT)),
-                Command.of(
-                        "health",
-                        "who is healthy, who is not and why",
-                        new Command.Questions(ParsedCommand.Kind.HEALTH)),
-                Command.of(
-                        "members",
-                        "the member list with ids, roles and addresses",
-                        new Command.Questions(ParsedCommand.Kind.MEMBERS)),
                 Command.of(
                         "status RUN:RUN?",
                         "open plans and runs, or one of them",
@@ -200,6 +197,7 @@ public final class Grammar {
                                 command,
                                 rest,
                                 plan -> new ParsedCommand.Control(order, Optional.of(plan), cluster(rest)));
+            case Command.Inquires(var question) -> inquiry(command, question, rest);
             case Command.Rechecks _ -> onPlan(command, rest, ParsedCommand.Recheck::new);
             case Command.Previews _ -> preview(rest);
             case Command.Approves _ ->
@@ -215,6 +213,18 @@ public final class Grammar {
                                         () -> no("A denial needs a reason.", "Say `deny " + plan + " because ...`.")));
             case Command.Asks(var runbook) -> wanted(command, runbook, rest);
         };
+    }
+
+    /// Also accepts `diagnose member X`.
+    private ParsedCommand inquiry(Command command, Question question, Words rest) {
+        var said = rest.words().stream().dropWhile("member"::equalsIgnoreCase).toList();
+        if (said.size() > 1 || (!rest.words().isEmpty() && takesNothing(command))) {
+            return tooMany(command);
+        }
+        return said.isEmpty() && command.phrase().parts().getLast() instanceof Phrase.Slot slot && !slot.optional()
+                ? missing(command)
+                : new ParsedCommand.Inquiry(
+                        question, cluster(rest), said.stream().findFirst().map(Target::new));
     }
 
     /// Also accepts `check upgrade to etcd 3.6`.

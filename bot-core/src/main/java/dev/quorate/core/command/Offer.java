@@ -103,7 +103,7 @@ public final class Offer {
     private List<Field> clauses() {
         return switch (command.meaning()) {
             case Command.Asks _, Command.Approves _ -> List.of(CLUSTER, REASON);
-            case Command.Orders _ -> List.of(CLUSTER);
+            case Command.Orders _, Command.Inquires _ -> List.of(CLUSTER);
             case Command.Questions(var kind) -> isAboutClusters(kind) ? List.of(CLUSTER) : List.of();
             case Command.Denies _, Command.Withdraws _, Command.Rechecks _, Command.Previews _ -> List.of();
         };
@@ -111,7 +111,7 @@ public final class Offer {
 
     private static boolean isAboutClusters(ParsedCommand.Kind kind) {
         return switch (kind) {
-            case HEALTH, MEMBERS, STATUS, BRIEF, UPGRADE -> true;
+            case STATUS, BRIEF, UPGRADE -> true;
             case HELP, WHOAMI, CLUSTERS -> false;
         };
     }

@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Target;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,14 +16,17 @@ public sealed interface ParsedCommand {
     /// version for UPGRADE, empty otherwise.
     enum Kind {
         HELP,
-        HEALTH,
-        MEMBERS,
+
         STATUS,
         BRIEF,
         WHOAMI,
         CLUSTERS,
         UPGRADE
     }
+
+    /// A question that is answered from a look at the cluster.
+    record Inquiry(dev.quorate.core.finding.Question question, Optional<ClusterName> cluster, Optional<Target> member)
+            implements ParsedCommand {}
 
     /// A request for a plan. With `preview` the plan is only shown, and nobody is asked to approve it.
     record Wanted(

@@ -138,6 +138,7 @@ final class ChannelSender<M> {
                     Notice.PlanPreviewed _,
                     Notice.Refused _,
                     Notice.Answered _,
+                    Notice.Reported _,
                     Notice.Offered _,
                     Notice.AlreadyAsked _,
                     Notice.Timed _,

@@ -33,6 +33,7 @@ final class FallbackText {
                     Notice.HostLines _,
                     Notice.HostSpill _,
                     Notice.Answered _,
+                    Notice.Reported _,
                     Notice.Offered _,
                     Notice.AlreadyAsked _ -> "There is an answer that does not get through.";
         };

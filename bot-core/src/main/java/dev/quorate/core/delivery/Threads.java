@@ -61,6 +61,8 @@ final class Threads {
             case Notice.HostSpill spill -> Optional.of(spill.last().run());
             case Notice.HealthSeen health ->
                 health.run().isEmpty() ? Optional.empty() : Optional.of(new RunId(health.run()));
+            case Notice.Reported reported ->
+                reported.run().isEmpty() ? Optional.empty() : Optional.of(new RunId(reported.run()));
             case Notice.PlanPreviewed _,
                     Notice.Refused _,
                     Notice.Answered _,

@@ -12,7 +12,15 @@ public final class Detectors {
     private Detectors() {}
 
     public static List<Detector> all() {
-        return Stream.of(ofTheBot(), ofTheCluster(), ofHosts(), ofCertificates(), ofData(), ofMembership(), ofLoad())
+        return Stream.of(
+                        ofRunsAndCopies(),
+                        ofTheBot(),
+                        ofTheCluster(),
+                        ofHosts(),
+                        ofCertificates(),
+                        ofData(),
+                        ofMembership(),
+                        ofLoad())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -23,6 +31,10 @@ public final class Detectors {
                 .flatMap(detector -> detector.in(seen).stream())
                 .sorted(Comparator.comparing(Finding::severity))
                 .toList();
+    }
+
+    private static List<Detector> ofRunsAndCopies() {
+        return List.of(new OwnRun(), new MissingData(), new DifferentData(), new FewMembers(), new UncheckedHost());
     }
 
     private static List<Detector> ofTheBot() {

@@ -1,22 +1,19 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Person;
-import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.BriefText;
 import dev.quorate.core.notice.EventNotices;
-import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.UpgradeText;
-import dev.quorate.core.observe.HealthLooks;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.UpgradeLook;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
-import dev.quorate.core.port.Sightings;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.upgrade.Release;
 import java.time.Instant;
@@ -27,7 +24,6 @@ import java.util.stream.Collectors;
 
 /// Answers to questions. They change nothing and work while a run is under way.
 final class Answers {
-    private static final int MOST_BUTTONS = 5;
 
     private final Grammar grammar;
     private final Rooms rooms;
@@ -35,27 +31,15 @@ final class Answers {
     private final Notifier notifier;
     private final People people;
     private final Clock clock;
-    private final HealthLooks healthLooks;
 
-    Answers(
-            Grammar grammar,
-            Rooms rooms,
-            Ledger ledger,
-            Notifier notifier,
-            People people,
-            Sightings sightings,
-            Clock clock) {
+    Answers(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, People people, Clock clock) {
+
         this.grammar = grammar;
         this.rooms = rooms;
         this.ledger = ledger;
         this.notifier = notifier;
         this.people = people;
         this.clock = clock;
-        var furthest = new FurthestSeen(sightings, ledger.lineages());
-        this.healthLooks = new HealthLooks(
-                seen -> furthest.in(
-                        seen, rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
-                clock);
     }
 
     void answer(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
@@ -64,7 +48,7 @@ final class Answers {
             case WHOAMI -> whisper(incoming, whoami(incoming.account()));
             case CLUSTERS -> say(incoming, clusters(incoming), List.of());
             case STATUS, BRIEF -> open(incoming, question);
-            case HEALTH, MEMBERS -> look(incoming, question);
+
             case UPGRADE -> upgrade(incoming, question);
         }
     }
@@ -97,28 +81,6 @@ final class Answers {
         }
     }
 
-    private void look(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
-        switch (rooms.find(incoming, question.cluster())) {
-            case Rooms.No(var refusal) ->
-                notifier.offer(incoming.place(), new Notice.Refused(refusal), onEach(incoming, question));
-            case Rooms.One(var queue) -> {
-                var seen = question.kind() == ParsedCommand.Kind.HEALTH
-                        ? healthLooks.at(queue.cluster())
-                        : new Observer(queue.cluster(), clock).look(List.of());
-                notifier.tell(incoming.place(), notice(question.kind(), seen), List.of(seen.at()));
-            }
-        }
-    }
-
-    /// The same question for each cluster of the room, as far as a row of buttons goes.
-    private List<String> onEach(Incoming incoming, ParsedCommand.Question question) {
-        var word = question.kind() == ParsedCommand.Kind.HEALTH ? "health" : "members";
-        return rooms.clusters(incoming).stream()
-                .limit(MOST_BUTTONS)
-                .map(name -> word + " on " + name)
-                .toList();
-    }
-
     private void upgrade(Incoming incoming, ParsedCommand.Question question) throws InterruptedException {
         var to = Release.of(question.word());
         if (to.isEmpty()) {
@@ -143,12 +105,6 @@ final class Answers {
                 "I looked at nothing.",
                 "`" + word + "` is no version of etcd.",
                 "Say `check upgrade 3.6`, for example.");
-    }
-
-    private static Notice notice(ParsedCommand.Kind kind, ClusterState seen) {
-        return kind == ParsedCommand.Kind.HEALTH
-                ? new Notice.HealthSeen("", HealthText.isHealthy(seen), HealthText.of(seen))
-                : new Notice.Answered(HealthText.members(seen));
     }
 
     private String whoami(People.Account account) {
@@ -204,7 +160,7 @@ final class Answers {
                 .filter(queue -> queue.taken().isEmpty())
                 .map(RunQueue::cluster)
                 .toList();
-        return Observer.lookAtAll(free, clock, HealthText::leftovers).stream()
+        return Observer.lookAtAll(free, clock, Repairs::leftIn).stream()
                 .flatMap(List::stream)
                 .toList();
     }

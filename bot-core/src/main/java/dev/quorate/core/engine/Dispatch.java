@@ -19,6 +19,7 @@ final class Dispatch {
     private final MessageFilter filter;
     private final ApproverCheck approverCheck;
     private final Answers answers;
+    private final Inquiries inquiries;
     private final Asks asks;
     private final Rechecks rechecks;
     private final Votes votes;
@@ -30,6 +31,7 @@ final class Dispatch {
             MessageFilter filter,
             ApproverCheck approverCheck,
             Answers answers,
+            Inquiries inquiries,
             Asks asks,
             Rechecks rechecks,
             Votes votes,
@@ -39,6 +41,7 @@ final class Dispatch {
         this.filter = filter;
         this.approverCheck = approverCheck;
         this.answers = answers;
+        this.inquiries = inquiries;
         this.asks = asks;
         this.rechecks = rechecks;
         this.votes = votes;
@@ -96,7 +99,8 @@ final class Dispatch {
     /// Votes and orders do their own account lookup. `stop` gets none, because it must be quick.
     private Optional<Notice> refusalFor(Incoming incoming, ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.Question _, ParsedCommand.Recheck _ -> refused(notifier.refusalFor(incoming.place()));
+            case ParsedCommand.Question _, ParsedCommand.Inquiry _, ParsedCommand.Recheck _ ->
+                refused(notifier.refusalFor(incoming.place()));
             case ParsedCommand.Wanted wanted ->
                 refused(notifier.refusalFor(incoming.place())
                         .or(() -> wanted.preview()
@@ -122,6 +126,7 @@ final class Dispatch {
                     && word.matches("(?i)|me|us|please")
                     && incoming.manner() != Incoming.Manner.PRIVATE -> guide.help(incoming);
             case ParsedCommand.Question question -> answers.answer(incoming, question);
+            case ParsedCommand.Inquiry inquiry -> inquiries.answer(incoming, inquiry);
             case ParsedCommand.Wanted wanted -> asks.ask(incoming, wanted);
             case ParsedCommand.Recheck(var plan) -> rechecks.recheck(incoming, plan);
             case ParsedCommand.Approve approve -> votes.approve(incoming, approve);

@@ -6,7 +6,6 @@ import dev.quorate.core.command.Candidate;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.Offer;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.plan.Phrase;
@@ -17,6 +16,7 @@ import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.MessageHandler;
 import dev.quorate.core.port.People;
+import dev.quorate.core.question.StateLine;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import java.time.Duration;
@@ -84,14 +84,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 notifier,
                 new MessageFilter(rooms, parts.people()),
                 approverCheck,
-                new Answers(
-                        grammar,
-                        rooms,
-                        ledger,
-                        notifier,
-                        parts.people(),
-                        parts.store().sightings(),
-                        clock),
+                new Answers(grammar, rooms, ledger, notifier, parts.people(), clock),
+                new Inquiries(parts, rooms, ledger, notifier),
                 asks,
                 new Rechecks(rooms, ledger, notifier, clock),
                 votes,
@@ -141,7 +135,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         return Observer.firstLooks(
                         rooms.queues().stream().map(RunQueue::cluster).toList(), clock)
                 .stream()
-                .map(HealthText::headline)
+                .map(StateLine::of)
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
@@ -44,14 +45,20 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, Ask
 
     /// `is prod ok?` asks about the cluster that it names.
     ParsedCommand inNamedCluster(Incoming incoming, ParsedCommand parsed) {
-        if (!(parsed instanceof ParsedCommand.Question(var kind, var cluster, var word)) || cluster.isPresent()) {
-            return parsed;
-        }
+
         var words = Stream.of(incoming.text().split("[\\s,?!]+")).toList();
         var named = rooms.clusters(incoming).stream()
                 .filter(name -> words.stream().skip(1).anyMatch(name.value()::equalsIgnoreCase))
                 .toList();
-        return named.size() == 1 ? new ParsedCommand.Question(kind, Optional.of(named.getFirst()), word) : parsed;
+        var cluster = named.stream().findFirst().filter(_ -> named.size() == 1);
+        if (parsed instanceof ParsedCommand.Inquiry(var question, var given, var member) && given.isEmpty()) {
+            var isCluster = member.map(Target::word)
+                    .flatMap(word -> cluster.filter(name -> name.value().equalsIgnoreCase(word)));
+            return new ParsedCommand.Inquiry(question, cluster, member.filter(_ -> isCluster.isEmpty()));
+        }
+        return parsed instanceof ParsedCommand.Question(var kind, var given, var word) && given.isEmpty()
+                ? new ParsedCommand.Question(kind, cluster, word)
+                : parsed;
     }
 
     /// Whether these words may be meant to stop a run. Silence would look like acceptance, also if they are overheard.

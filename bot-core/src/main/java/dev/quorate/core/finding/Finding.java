@@ -2,6 +2,7 @@ package dev.quorate.core.finding;
 
 import dev.quorate.core.cluster.Address;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 /// One thing that is wrong. All texts are whole sentences without markup.
 ///
@@ -46,6 +47,36 @@ public record Finding(
 
     public Finding as(Severity other) {
         return new Finding(code, other, subject, summary, evidence, meaning, cures);
+    }
+
+    /// Returns a copy with only those cures that fit.
+    public Finding keeping(Predicate<Cure> fits) {
+        return new Finding(
+                code,
+                severity,
+                subject,
+                summary,
+                evidence,
+                meaning,
+                cures.stream().filter(fits).toList());
+    }
+
+    public Finding withoutLogs() {
+        var own = evidence.stream().filter(clue -> !clue.quoted()).toList();
+        return new Finding(code, severity, subject, summary, own, meaning, cures);
+    }
+
+    /// The commands of the chat among its cures.
+    public List<String> commands() {
+        return cures.stream()
+                .filter(Cure.Command.class::isInstance)
+                .flatMap(cure -> cure.lines().stream())
+                .toList();
+    }
+
+    /// Whether both are the same kind of finding about the same thing, whatever their evidence.
+    public boolean isLike(Finding other) {
+        return code.id().equals(other.code.id()) && subject.equals(other.subject);
     }
 
     public Layer layer() {

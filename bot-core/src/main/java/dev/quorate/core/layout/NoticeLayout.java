@@ -62,6 +62,7 @@ public final class NoticeLayout {
             case Notice.HostLines output -> HostOutput.excerpt(output, output.lines(), budget);
             case Notice.HostSpill spill -> of(spill.told(), budget);
             case Notice.HealthSeen seen -> health(seen, budget);
+            case Notice.Reported reported -> ReportLayout.of(reported.report(), budget);
             case Notice.Answered(var text, _) -> text("", text, budget);
             case Notice.Broken(_, var text) ->
                 lines(List.of(Line.bold("Broken: ").andMarked(text)), budget);

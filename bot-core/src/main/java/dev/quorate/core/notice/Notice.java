@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunId;
@@ -99,6 +100,18 @@ public sealed interface Notice {
     /// The cluster's composite health; `healthy` is false as soon as one voter is not. `run` is empty
     /// outside a run.
     record HealthSeen(String run, boolean healthy, String text) implements Notice {}
+
+    /// An answer about a cluster, or what was found when a run halted. `run` is empty outside a run.
+    record Reported(String run, Report report, Audience audience) implements Notice {
+        public Reported(Report report) {
+            this("", report, Audience.ROOM);
+        }
+
+        @Override
+        public String text() {
+            return report.text();
+        }
+    }
 
     /// The answer to a question.
     record Answered(String text, Audience audience) implements Notice {

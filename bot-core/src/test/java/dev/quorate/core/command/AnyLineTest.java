@@ -79,6 +79,10 @@ class AnyLineTest {
             case ParsedCommand.Approve approve ->
                 Stream.concat(
                         Stream.of(approve.plan()), approve.cluster().stream().map(ClusterName::value));
+            case ParsedCommand.Inquiry(_, var cluster, var member) ->
+                Stream.concat(
+                        cluster.stream().map(ClusterName::value),
+                        member.stream().map(Target::word));
             case ParsedCommand.Deny deny -> Stream.of(deny.plan());
             case ParsedCommand.Withdraw withdraw -> Stream.of(withdraw.plan());
             case ParsedCommand.Recheck(var plan) -> Stream.of(plan);

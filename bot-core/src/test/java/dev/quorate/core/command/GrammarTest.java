@@ -90,6 +90,7 @@ class GrammarTest {
                         "resume",
                         "retry",
                         "abort",
+                        "diagnose",
                         "health",
                         "members",
                         "status",
@@ -204,7 +205,9 @@ class GrammarTest {
     void on_cluster_says_which_one_wherever_it_fits() {
         var name = Optional.of(new ClusterName("prod-eu"));
         assertThat(parse("health on prod-eu"))
-                .isEqualTo(new ParsedCommand.Question(ParsedCommand.Kind.HEALTH, name, ""));
+                .isInstanceOfSatisfying(
+                        ParsedCommand.Inquiry.class,
+                        asked -> assertThat(asked.cluster()).isEqualTo(name));
         assertThat(parse("stop ON prod-eu"))
                 .isEqualTo(new ParsedCommand.Control(ParsedCommand.Order.STOP, Optional.empty(), name));
         assertThat(parse("approve 7f3a on prod-eu because yes"))

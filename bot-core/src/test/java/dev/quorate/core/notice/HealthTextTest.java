@@ -10,6 +10,8 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.question.Health;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,7 @@ class HealthTextTest {
 
     @Test
     void of_etcd_2_it_says_what_the_word_healthy_means() {
-        assertThat(HealthText.of(old().state()))
+        assertThat(new Health().answer(Optional.empty(), old().state()).text())
                 .startsWith("prod-eu is healthy: 3 voters, 3 healthy")
                 .contains("etcd 2.3.8")
                 .contains("\n  v2 API   who is healthy has just read through the quorum");
@@ -31,8 +33,12 @@ class HealthTextTest {
 
     @Test
     void of_todays_etcd_and_of_an_upgrade_under_way_it_does_not() {
-        assertThat(HealthText.of(Scene.of(3).state())).doesNotContain("v2 API");
-        assertThat(HealthText.of(old().version(3, "3.0.17").state())).doesNotContain("v2 API");
+        assertThat(new Health().answer(Optional.empty(), Scene.of(3).state()).text())
+                .doesNotContain("v2 API");
+        assertThat(new Health()
+                        .answer(Optional.empty(), old().version(3, "3.0.17").state())
+                        .text())
+                .doesNotContain("v2 API");
     }
 
     @Test
@@ -40,25 +46,35 @@ class HealthTextTest {
         var scene = Scene.of(3).silent(2).host(2, SceneHost::crashLoops).host(2, host -> {
             host.symptoms = Symptoms.NONE.saying(List.of("open /etc/ssl/etcd.key: permission denied"));
         });
-        assertThat(HealthText.of(scene.state()))
+        assertThat(new Health().answer(Optional.empty(), scene.state()).text())
                 .contains("\n"
                         + "  CAUSE    etcd does not start on 10.0.1.2: etcd may not open /etc/ssl/etcd.key. On"
                         + " 10.0.1.2: ");
-        assertThat(HealthText.of(Scene.of(3).state())).doesNotContain("CAUSE");
+        assertThat(new Health().answer(Optional.empty(), Scene.of(3).state()).text())
+                .doesNotContain("CAUSE");
     }
 
     @Test
     void a_release_that_may_fail_by_itself_is_told_with_its_cure_and_no_other() {
-        assertThat(HealthText.of(Scene.of(3).version(2, "3.6.2").state()))
+        assertThat(new Health()
+                        .answer(
+                                Optional.empty(),
+                                Scene.of(3).version(2, "3.6.2").state())
+                        .text())
                 .contains("\n  VERSION  etcd 3.6.2 may panic at its next start once a promoted member was removed:"
                         + " install 3.6.4 or newer on every member");
-        assertThat(HealthText.of(Scene.of(3).version(2, "3.5.16").state())).doesNotContain("VERSION");
+        assertThat(new Health()
+                        .answer(
+                                Optional.empty(),
+                                Scene.of(3).version(2, "3.5.16").state())
+                        .text())
+                .doesNotContain("VERSION");
     }
 
     @Test
     void a_full_database_is_told_with_the_lines_that_make_room() {
         var scene = Scene.of(3).alarm(Scene.id(3), Alarm.Kind.NOSPACE);
-        assertThat(HealthText.of(scene.state()))
+        assertThat(new Health().answer(Optional.empty(), scene.state()).text())
                 .contains(
                         "compaction --physical 41`\n",
                         "--endpoints=http://10.0.1.1:2379 --command-timeout=10m defrag`\n"
@@ -74,8 +90,8 @@ class HealthTextTest {
                 .host(2, host -> host.entries.add("member.quorate-20261122T011140Z"))
                 .state()
                 .with(Optional.of(new Sighting(Scene.CLUSTER, 41, 51, Scene.AT.minusSeconds(60))));
-        assertThat(HealthText.isHealthy(lost)).isFalse();
-        assertThat(HealthText.of(lost))
+        assertThat(Findings.areHealthy(lost, Findings.in(lost))).isFalse();
+        assertThat(new Health().answer(Optional.empty(), lost).text())
                 .startsWith("prod-eu is up, but it lacks data: 3 voters, 3 healthy")
                 .contains("\n  DATA     revision was 41 at 02:10 UTC and is 1 now; look at the snapshot"
                         + " /state/snapshots/prod-eu/a.db (revision 39),"
@@ -86,7 +102,7 @@ class HealthTextTest {
     void one_that_went_on_is_not() {
         var seen =
                 Scene.of(3).state().with(Optional.of(new Sighting(Scene.CLUSTER, 41, 51, Scene.AT.minusSeconds(60))));
-        assertThat(HealthText.isHealthy(seen)).isTrue();
+        assertThat(Findings.areHealthy(seen, Findings.in(seen))).isTrue();
     }
 
     @Test
@@ -99,7 +115,7 @@ class HealthTextTest {
                 .silent(1)
                 .host(1, SceneHost::crashLoops)
                 .host(1, host -> host.holds(298, 20, Shared.UNKNOWN));
-        assertThat(HealthText.of(scene.state()))
+        assertThat(new Health().answer(Optional.empty(), scene.state()).text())
                 .contains("\n  data     10.0.1.1 has revision 298, 10.0.1.2 has revision 1\n");
     }
 
@@ -112,7 +128,7 @@ class HealthTextTest {
         var scene = Scene.of(3)
                 .reading(2, new EndpointView.NotCurrent("it cannot read from a quorum"))
                 .host(2, host -> host.symptoms = Symptoms.NONE.showing(shown));
-        assertThat(HealthText.of(scene.state()))
+        assertThat(new Health().answer(Optional.empty(), scene.state()).text())
                 .contains("CAUSE    The certificate that etcd on 10.0.1.2 shows the other members, /etc/ssl/peer.pem,"
                         + " expired on 2026-11-21 23:11 UTC. On 10.0.1.2: put one in its place that is valid and is for"
                         + " 10.0.1.2");

@@ -1,14 +1,16 @@
 package dev.quorate.deploy.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Escaped;
-import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.observe.BatchRunner;
-import dev.quorate.core.observe.HealthLooks;
+import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
+import dev.quorate.core.question.Health;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.Configuration;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// `quorate health`: the chat's `health` without a bot, for the configuration's clusters or for any endpoint.
@@ -46,7 +49,11 @@ record HealthCommand(LookOptions call, Clock clock, Streams streams) implements 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
 
     /// `state` leaves out values that change in normal operation.
-    private record Told(String cluster, boolean healthy, String text, String state) {}
+    private record Told(String cluster, Report report, String state) {
+        boolean healthy() {
+            return report.verdict() == Report.Verdict.HEALTHY;
+        }
+    }
 
     @Override
     public int run() throws InterruptedException, CannotSetUp {
@@ -91,7 +98,7 @@ record HealthCommand(LookOptions call, Clock clock, Streams streams) implements 
     }
 
     private int tell(List<ConnectedCluster> connectedClusters) throws InterruptedException {
-        var looks = new HealthLooks(UnaryOperator.identity(), clock);
+        var looks = new Checkups(UnaryOperator.identity(), clock);
         var clusters = connectedClusters.stream()
                 .map(connected -> connected.watched(new SystemResolver()))
                 .toList();
@@ -110,16 +117,17 @@ record HealthCommand(LookOptions call, Clock clock, Streams streams) implements 
         }
     }
 
-    private List<Told> look(HealthLooks looks, List<Watched> clusters) throws InterruptedException {
+    private List<Told> look(Checkups looks, List<Watched> clusters) throws InterruptedException {
         try (var _ = streams.waiting("looking")) {
             return BatchRunner.each(clusters, cluster -> {
-                var seen = looks.at(cluster);
-                var healthy = HealthText.isHealthy(seen);
+                var question = new Health();
+                var seen = looks.at(cluster, question.details());
+                var report = question.answer(Optional.empty(), seen);
+                var codes = report.findings().stream()
+                        .map(finding -> finding.code().id() + finding.subject().word())
+                        .toList();
                 return new Told(
-                        seen.name().value(),
-                        healthy,
-                        HealthText.of(seen),
-                        healthy + seen.fingerprint().hex());
+                        seen.name().value(), report, codes + seen.fingerprint().hex());
             });
         }
     }
@@ -128,14 +136,17 @@ record HealthCommand(LookOptions call, Clock clock, Streams streams) implements 
         var now = clock.now();
         streams.print(
                 call.json(),
-                List.of(JsonNodeFactory.instance
-                        .objectNode()
-                        .put("at", now.toString())
-                        .put("kind", "health")
-                        .put("cluster", told.cluster())
-                        .put("healthy", told.healthy())
-                        .put("text", told.text())),
-                ((call.watch() ? now.truncatedTo(ChronoUnit.SECONDS) + " " : "") + told.text())
+                List.of(FindingsJson.add(
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("at", now.toString())
+                                .put("kind", "health")
+                                .put("cluster", told.cluster())
+                                .put("healthy", told.healthy())
+                                .put("text", told.report().text()),
+                        told.report())),
+                ((call.watch() ? now.truncatedTo(ChronoUnit.SECONDS) + " " : "")
+                                + told.report().text())
                         .lines()
                         .map(Escaped::line)
                         .toList());

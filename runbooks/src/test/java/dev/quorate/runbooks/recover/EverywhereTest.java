@@ -8,9 +8,9 @@ import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.notice.HealthText;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.question.Health;
 import dev.quorate.runbooks.replace.ReplaceMember;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.stage.Flavor;
@@ -103,7 +103,8 @@ class EverywhereTest {
             var both = "the healthy two hold revision " + revision + ", 10.0.1.1 has revision 298";
             isKept(new ReplaceMember(), "replace member 10.0.1.1", scene, both);
             isKept(new RemoveMember(), "remove member 10.0.1.1", scene, both);
-            assertThat(HealthText.of(scene.state())).contains("is degraded", both, "`recover cluster from 10.0.1.1`");
+            assertThat(new Health().answer(Optional.empty(), scene.state()).text())
+                    .contains("is degraded", both, "`recover cluster from 10.0.1.1`");
             assertThat(recovering(scene, 1).steps())
                     .anyMatch(step -> step.title().endsWith("on 10.0.1.1 as a cluster of one"));
         }
@@ -148,7 +149,7 @@ class EverywhereTest {
                 .host(4, host -> stopped(host, 298));
         var both = "the healthy three hold revision 1, 10.0.1.4 has revision 298";
         isKept(new RemoveMember(), "remove member 10.0.1.4", scene, both);
-        assertThat(HealthText.of(scene.state())).contains(both);
+        assertThat(new Health().answer(Optional.empty(), scene.state()).text()).contains(both);
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.4", scene)
                         .refusal()
                         .text())

@@ -92,7 +92,7 @@ final class CommandTracker {
 
     /// An answer finishes a question. During a run it is just one line of many.
     private void answered(ChatLine line, int exitCode) {
-        if (isOwn(line) && !hasRun()) {
+        if (isOwn(line) && !hasRun() && !line.flag("more")) {
             verdict = new Finished(exitCode);
         }
     }

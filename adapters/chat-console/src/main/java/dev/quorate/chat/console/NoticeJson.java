@@ -1,6 +1,7 @@
 package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
@@ -30,6 +31,7 @@ record NoticeJson(Instant at, Place place) {
                 List.of(fields("run", plan, run.value(), 0, state.word(), text).node());
             case Notice.StepChanged step -> List.of(step(step));
             case Notice.HealthSeen health -> List.of(health(health));
+            case Notice.Reported(var run, var report, _) -> List.of(FindingsJson.add(report(run, report), report));
             case Notice.Answered(var text, _) ->
                 List.of(fields("answer", "", "", 0, "", text).node());
             case Notice.Offered(var text, _) -> of(new Notice.Answered(text), first);
@@ -81,6 +83,12 @@ record NoticeJson(Instant at, Place place) {
                         .with("unit", output.unit())
                         .node())
                 .toList();
+    }
+
+    private ObjectNode report(String run, Report report) {
+        return report.verdict() == Report.Verdict.NONE
+                ? fields("answer", "", run, 0, "", report.text()).node()
+                : health(new Notice.HealthSeen(run, report.verdict() == Report.Verdict.HEALTHY, report.text()));
     }
 
     private ObjectNode health(Notice.HealthSeen health) {

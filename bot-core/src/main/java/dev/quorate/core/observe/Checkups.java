@@ -5,9 +5,11 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.MemberData;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,9 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Takes the looks for `health`. They compare the members' data hashes only if no client would notice: the database
+/// Takes the looks for questions. They compare the members' data hashes only if no client would notice: the database
 /// must be small, and hashing is not repeated within a minute unless the members change.
-public final class HealthLooks {
+public final class Checkups {
     /// Hashing a larger database holds up a member's writes for longer than a slow disk does (HashCostTest).
     private static final long MOST_BYTES = 64L << 20;
 
@@ -33,16 +35,25 @@ public final class HealthLooks {
     /// Hashes that were equal, and when they were asked for.
     private record Known(Map<MemberId, DataHash> hashes, Duration at) {}
 
-    /// `furthest` adds how far earlier looks saw the data go.
-    public HealthLooks(UnaryOperator<ClusterState> furthest, Clock clock) {
+    /// `furthest` adds what the bot remembers: how far the data went, and its open runs.
+    public Checkups(UnaryOperator<ClusterState> furthest, Clock clock) {
         this.furthest = furthest;
         this.clock = clock;
     }
 
-    public ClusterState at(Watched cluster) throws InterruptedException {
-        var read = furthest.apply(new StoredData(cluster, clock).in(new Observer(cluster, clock).look(List.of())));
-        var seen = new PeerPorts(new Trials(cluster.etcd(), cluster.hosts())).in(read);
-        return seen.health() instanceof ClusterHealth.Clear health ? compared(cluster, seen, health) : seen;
+    /// HASHES among the details is only a wish.
+    public ClusterState at(Watched cluster, Set<Detail> details) throws InterruptedException {
+        var cheap = details.stream().filter(detail -> detail != Detail.HASHES).collect(Collectors.toSet());
+        var seen = furthest.apply(new Observer(cluster, clock).look(cheap));
+        return details.contains(Detail.HASHES) && seen.health() instanceof ClusterHealth.Clear health
+                ? compared(cluster, seen, health)
+                : seen;
+    }
+
+    /// Adds a second sample of the members' metrics to a look.
+    public ClusterState again(Watched cluster, ClusterState first) throws InterruptedException {
+        var exam = first.exam();
+        return first.with(new Examination(exam.hosts(), new EndpointExams(cluster, clock).again(first), exam.runs()));
     }
 
     private ClusterState compared(Watched cluster, ClusterState seen, ClusterHealth.Clear health)

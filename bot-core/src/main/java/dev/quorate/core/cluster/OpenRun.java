@@ -1,0 +1,33 @@
+package dev.quorate.core.cluster;
+
+import java.time.Instant;
+import java.util.Set;
+/// A plan of the bot's own that waits for votes or is under way.
+///
+/// - `plan`: the digest as people type it
+/// - `where`: such as `step 3 of 15`
+/// - `hosts`: those that it has changed so far
+/// - `abort`: what `abort` would do, in whole sentences
+
+public record OpenRun(
+        String plan, String title, State state, String where, Instant since, Set<Address> hosts, String abort) {
+
+    public enum State {
+        WAITING,
+        RUNNING,
+        /// Somebody said `stop`.
+        STOPPED,
+        /// A step failed, and another try may work.
+        HALTED,
+        /// A step failed for good.
+        STUCK
+    }
+
+    public OpenRun {
+        hosts = Set.copyOf(hosts);
+    }
+
+    public boolean isUnderWay() {
+        return state != State.WAITING;
+    }
+}

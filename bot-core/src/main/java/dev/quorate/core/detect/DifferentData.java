@@ -1,0 +1,105 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.stream.Collectors;
+/// Healthy voters disagree about the data, or etcd says so with its CORRUPT alarm.
+
+final class DifferentData implements Detector {
+    static final Code DIFFERS = new Code(
+            "data-differs",
+            Layer.DATA,
+            Severity.CRITICAL,
+            "Clients get different answers from different members, or the alarm CORRUPT is raised.",
+            "The members' data is not the same.",
+            "`replace member X` for the one that differs from the majority, unless it has more.");
+    static final Code ALARM = new Code(
+            "corrupt-alarm",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "`etcdserver: corrupt cluster`",
+            "The alarm CORRUPT is still raised.",
+            "Disarm it once all members hold the same data.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DIFFERS, ALARM);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return List.of();
+        }
+        var comparison = DataComparison.of(seen, clear);
+        if (comparison instanceof DataComparison.Different different) {
+            return List.of(differs(seen, clear, different));
+        }
+        return clear.isCorrupt() ? List.of(alarm(seen, clear, comparison)) : List.of();
+    }
+
+    private static Finding differs(ClusterState seen, ClusterHealth.Clear clear, DataComparison.Different different) {
+        var odd = different.odd();
+        var finding = odd.isEmpty()
+                ? DIFFERS.inCluster("The voters hold different data, and no majority agrees.")
+                : DIFFERS.on(
+                        new Address(odd.getFirst().where()),
+                        odd.stream().map(Member::where).collect(Collectors.joining(" and "))
+                                + (odd.size() == 1 ? " holds" : " hold") + " other data than the majority.");
+        return finding.shownBy(different.groups().stream()
+                        .map(group -> Clue.read(seen.at(), group.words()))
+                        .toList())
+                .meaning(
+                        clear.isCorrupt()
+                                ? "etcd has raised the alarm CORRUPT and refuses all requests."
+                                : "Clients get different answers from different members.")
+                .curedBy(cure(different));
+    }
+
+    /// The majority is not right merely by its number: a member that has more may hold acknowledged writes.
+    private static Cure cure(DataComparison.Different different) {
+        var odd = different.odd();
+        var hasMore = different
+                .furthest()
+                .filter(most -> odd.contains(most.members().getFirst()))
+                .isPresent();
+        return odd.isEmpty() || hasMore
+                ? new Cure.ByHand((hasMore ? different.furthest().orElseThrow().where() + " has more. " : "")
+                        + different.instead())
+                : new Cure.Command(
+                        "Give it the data of the majority. Its own is set aside:",
+                        "replace member " + odd.getFirst().where());
+    }
+
+    private static Finding alarm(ClusterState seen, ClusterHealth.Clear clear, DataComparison comparison) {
+        var finding = ALARM.inCluster("etcd has raised the alarm CORRUPT.")
+                .shownBy(clear.alarms().stream()
+                        .filter(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)
+                        .map(alarm -> Clue.read(
+                                seen.at(),
+                                "alarm CORRUPT for "
+                                        + clear.member(alarm.member())
+                                                .map(Member::where)
+                                                .orElse("member " + alarm.member())))
+                        .toList());
+        return comparison instanceof DataComparison.Equal equal
+                        && equal.unhashed().isEmpty()
+                ? finding.meaning("etcd refuses writes, although " + equal.words() + ".")
+                        .curedBy(new Cure.ByHand("Clear the alarm, on the host of any member:", "etcdctl alarm disarm"))
+                : finding.meaning("etcd refuses writes. I could not compare the members' data, so leave the alarm"
+                                + " raised.")
+                        .curedBy(new Cure.Command("Have the data compared again:", "health"));
+    }
+}

@@ -1,0 +1,115 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+/// What one look adds up to. Detectors each see their own cause; here they are weighed against each other, so that
+/// following the first cure is never worse than doing nothing.
+
+public final class Findings {
+    private Findings() {}
+
+    /// Every code that a finding can have.
+    public static List<Code> codes() {
+        return Stream.concat(
+                        Detectors.all().stream().flatMap(detector -> detector.codes().stream()),
+                        Stream.of(
+                                LostQuorum.HIDDEN,
+                                LostQuorum.WAITING,
+                                LostQuorum.HOSTS_AWAY,
+                                LostQuorum.LOST,
+                                Unexplained.DOWN,
+                                Unexplained.UNCLEAR))
+                .toList();
+    }
+
+    /// Returns the findings in the order in which to act on them.
+    public static List<Finding> in(ClusterState seen) {
+        var found = new ArrayList<>(Detectors.in(seen));
+        found.addAll(new Unexplained(seen, List.copyOf(found)).findings());
+        var quorum = new LostQuorum(seen, List.copyOf(found)).finding();
+        quorum.ifPresent(found::add);
+        var weighed = seen.exam().underWay().map(run -> beside(run, found)).orElse(found);
+        var mayReplace =
+                seen.health() instanceof ClusterHealth.Clear && weighed.stream().noneMatch(Findings::forbidsReplacing);
+        return weighed.stream()
+                .map(finding -> finding.layer() == Layer.DATA && !mayReplace
+                        ? finding.keeping(cure -> !(cure instanceof Cure.Command))
+                        : finding)
+                .map(finding -> seen.health() instanceof ClusterHealth.NoQuorum && finding.matters()
+                        ? finding.as(Severity.CRITICAL)
+                        : finding)
+                .sorted(Comparator.comparingInt(Findings::rank).thenComparing(Finding::severity))
+                .toList();
+    }
+
+    /// Whether all voters are up and nothing is wrong.
+    public static boolean areHealthy(ClusterState seen, List<Finding> findings) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                && clear.quorum().healthy() == clear.quorum().voters()
+                && clear.alarms().isEmpty()
+                && clear.learners().isEmpty()
+                && findings.stream().noneMatch(Finding::matters);
+    }
+
+    /// Whether nothing else should be done before this finding is dealt with.
+    public static boolean comesFirst(Finding finding) {
+        return rank(finding) <= 1;
+    }
+
+    public static boolean isOwnRun(Finding finding) {
+        return new OwnRun().codes().contains(finding.code());
+    }
+
+    /// What a run has stopped, emptied or added is no fault, and no other plan can run beside it. Only a cause on a
+    /// host or with the bot still counts, since it may be why the run has halted.
+    private static List<Finding> beside(OpenRun run, List<Finding> found) {
+        return found.stream()
+                .filter(finding -> run.hosts().isEmpty() || !isExplainedBy(run, finding))
+                .map(finding -> finding.code().equals(OwnRun.HALTED)
+                        ? finding
+                        : finding.keeping(cure -> !(cure instanceof Cure.Command)))
+                .toList();
+    }
+
+    private static boolean isExplainedBy(OpenRun run, Finding finding) {
+        var isOurs = run.hosts().stream().anyMatch(finding::isOn);
+        return switch (finding.layer()) {
+            case BOT, LOAD -> false;
+            case HOST -> isOurs && run.state() == OpenRun.State.RUNNING;
+            case PROCESS, DATA, UNKNOWN -> isOurs;
+            case CLUSTER -> isOurs || finding.code().equals(FewMembers.FEW);
+        };
+    }
+
+    private static boolean forbidsReplacing(Finding finding) {
+        return finding.code().equals(MissingData.AHEAD) || (finding.layer() == Layer.BOT && finding.matters());
+    }
+
+    /// The bot's own trouble comes first, since it makes all else doubtful. Next comes what puts data at stake.
+    private static int rank(Finding finding) {
+        if (!finding.matters()) {
+            return 5;
+        }
+        if (finding.layer() == Layer.BOT) {
+            return 0;
+        }
+        if (List.of(MissingData.AHEAD, MissingData.LOST, LostQuorum.LOST, LostQuorum.HOSTS_AWAY)
+                .contains(finding.code())) {
+            return 1;
+        }
+        if (finding.code().equals(LostQuorum.WAITING)) {
+            return 4;
+        }
+        return finding.layer() == Layer.UNKNOWN ? 3 : 2;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+/// The cluster lacks data that it once had, however healthy its members are.
+
+final class MissingData implements Detector {
+    static final Code AHEAD = new Code(
+            "data-ahead",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "The cluster serves, but keys are missing and one member stays down.",
+            "A majority came back with empty or old disks. The member that is down has the real data.",
+            "Keep etcd stopped there, and `recover cluster from X`.");
+    static final Code LOST = new Code(
+            "revision-went-back",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "The revision is lower than it was.",
+            "The members lost data, or somebody restored them by hand.",
+            "Look at the snapshots and the data set aside that the finding names.");
+    static final Code OUTDATED = new Code(
+            "data-before-restore",
+            Layer.DATA,
+            Severity.WARNING,
+            "One member does not rejoin after a restore.",
+            "It still has the data from before the restore.",
+            "`replace member X`.");
+    static final Code STRANDED = new Code(
+            "writes-set-aside",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "Writes are missing after an aborted recovery.",
+            "They are in a directory that was set aside.",
+            "Take from it what you need, then move it away.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(AHEAD, LOST, OUTDATED, STRANDED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var found = new ArrayList<Finding>();
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            var copies = new Copies(seen, clear);
+            copies.unique().forEach(host -> found.add(ahead(copies, host)));
+            copies.lost().ifPresent(then -> found.add(lost(copies, then)));
+            seen.hosts().stream()
+                    .map(HostView::address)
+                    .filter(host -> seen.holdsOutdatedLog(host)
+                            && clear.members().stream().anyMatch(member -> member.isAt(host)))
+                    .forEach(host ->
+                            found.add(OUTDATED.on(host, host + " holds data from before a restore and cannot rejoin.")
+                                    .curedBy(new Cure.Command(
+                                            "Give it the restored data. Its old data is set aside:",
+                                            "replace member " + host))));
+        }
+        new KeptCopies(seen).stranded().forEach(clause -> found.add(STRANDED.inCluster("Note that " + clause + ".")));
+        return found;
+    }
+
+    private static Finding ahead(Copies copies, Address host) {
+        return AHEAD.on(host, host + " has data that the cluster lacks.")
+                .shownBy(Clue.read(copies.seen().at(), copies.words(host)))
+                .meaning("Clients read old or empty data. Keep etcd stopped on " + host
+                        + ", and replace or remove no member.")
+                .curedBy(new Cure.Command("Rebuild the cluster from that data:", "recover cluster from " + host));
+    }
+
+    private static Finding lost(Copies copies, Sighting then) {
+        var now = copies.cluster();
+        var sameId = then.cluster().equals(now.id());
+        var finding = LOST.inCluster("The cluster has lost data: its revision was " + then.revision() + " at "
+                        + copies.time(then.at()) + " and is " + now.revision() + " now.")
+                .meaning(
+                        sameId
+                                ? ""
+                                : "It was cluster " + then.cluster() + " then, and is back at the earlier id "
+                                        + now.id() + ".");
+        // What is older than the restore would only distract from the member that has the restored data.
+        if (!sameId && !copies.unique().isEmpty()) {
+            return finding;
+        }
+        var others = new KeptCopies(copies.seen());
+        var kept = Stream.concat(
+                        others.snapshotsBeyond(now.revision()).stream()
+                                .map(snapshot ->
+                                        "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")"),
+                        others.setAside().stream())
+                .toList();
+        return finding.curedBy(new Cure.ByHand(
+                kept.isEmpty()
+                        ? "I know of no snapshot that has more."
+                        : "To find the missing data, look at " + String.join(", ", kept) + "."));
+    }
+}

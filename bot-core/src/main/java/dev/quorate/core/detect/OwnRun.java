@@ -1,0 +1,79 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+/// A run of the bot's own has stopped half way, or is still at work.
+
+final class OwnRun implements Detector {
+    static final Code HALTED = new Code(
+            "own-run-halted",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Members are stopped or masked, and nobody knows why.",
+            "One of Quorate's own plans stopped half way.",
+            "`resume` or `retry` finishes the plan, `abort` undoes it.");
+    static final Code RUNNING = new Code(
+            "own-run",
+            Layer.BOT,
+            Severity.WARNING,
+            "A member is down or a learner while a plan runs.",
+            "The plan stops and starts members.",
+            "Wait for it.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(HALTED, RUNNING);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.exam().underWay().stream().flatMap(run -> of(run).stream()).toList();
+    }
+
+    private static Optional<Finding> of(OpenRun run) {
+        var plan = "My plan " + run.plan() + ", \"" + run.title() + "\",";
+        return switch (run.state()) {
+            case WAITING -> Optional.empty();
+            case RUNNING ->
+                Optional.of(RUNNING.at(new Subject.Bot(), plan + " is running " + run.where() + ".")
+                        .as(run.hosts().isEmpty() ? Severity.NOTE : Severity.WARNING));
+            case STOPPED ->
+                Optional.of(standing(run, plan + " was stopped")
+                        .curedBy(
+                                new Cure.Command("To finish it:", "resume " + run.plan()),
+                                abort(run, "To undo it instead:")));
+            case HALTED ->
+                Optional.of(standing(run, plan + " has halted")
+                        .curedBy(
+                                new Cure.Command("To try that step again:", "retry " + run.plan()),
+                                abort(run, "To undo the plan instead:")));
+            case STUCK ->
+                Optional.of(standing(run, plan + " has halted").curedBy(abort(run, "It cannot go on. To end it:")));
+        };
+    }
+
+    private static Finding standing(OpenRun run, String what) {
+        var hosts = run.hosts().stream().map(Address::value).sorted().toList();
+        return HALTED.at(new Subject.Bot(), what + " at " + run.where() + ".")
+                .as(hosts.isEmpty() ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(Clue.read(
+                        run.since(),
+                        hosts.isEmpty() ? "it has changed no host" : "it has changed " + String.join(", ", hosts)))
+                .meaning(("No other plan can run until it ends. " + run.abort()).strip());
+    }
+
+    private static Cure abort(OpenRun run, String words) {
+        return new Cure.Command(words, "abort " + run.plan());
+    }
+}

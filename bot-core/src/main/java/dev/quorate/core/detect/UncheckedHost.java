@@ -1,0 +1,49 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.stream.Stream;
+/// A member is up, but the bot cannot log in on its host. It could neither explain nor repair a fault there.
+
+final class UncheckedHost implements Detector {
+    static final Code UNCHECKED = new Code(
+            "host-not-checked",
+            Layer.BOT,
+            Severity.NOTE,
+            "A member is up, and Quorate says nothing of its host.",
+            "Its SSH login or sudo does not work there.",
+            "Repair the login. `quorate check` tries it.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(UNCHECKED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.hosts().stream()
+                .flatMap(host -> host instanceof HostView.Unreached gone
+                                && gone.obstacle() != HostView.Obstacle.NOT_CONFIGURED
+                                && answers(seen, gone.address())
+                        ? Stream.of(UNCHECKED
+                                .on(
+                                        gone.address(),
+                                        "I could not check the host " + gone.address() + ": " + gone.why() + ".")
+                                .curedBy(new Cure.ByHand(gone.instead())))
+                        : Stream.empty())
+                .toList();
+    }
+
+    private static boolean answers(ClusterState seen, Address host) {
+        return seen.answered().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host));
+    }
+}

@@ -1,0 +1,118 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+/// Says what is wrong where no detector knows why. It never advises a plan: one that is chosen without a cause may
+/// destroy data and cure nothing.
+
+record Unexplained(ClusterState seen, List<Finding> found) {
+    static final Code DOWN = new Code(
+            "down-cause-unknown",
+            Layer.UNKNOWN,
+            Severity.WARNING,
+            "A member is down.",
+            "Quorate does not know.",
+            "Read the errors that it quotes, and the file that `diagnose` attaches.");
+    static final Code UNCLEAR = new Code(
+            "endpoints-disagree",
+            Layer.UNKNOWN,
+            Severity.CRITICAL,
+            "The endpoints report different members, or let nobody look.",
+            "Quorate does not know.",
+            "Check the endpoints in the configuration.");
+
+    private static final int LAST_ERRORS = 4;
+
+    List<Finding> findings() {
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear ->
+                clear.members().stream()
+                        .flatMap(member -> clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)
+                                        && found.stream().noneMatch(finding -> explains(finding, member))
+                                ? Stream.of(down(new Address(member.where()), why))
+                                : Stream.empty())
+                        .toList();
+            case ClusterHealth.NoQuorum _ ->
+                isExplained(finding -> finding.subject() instanceof Subject.Bot)
+                        ? List.of()
+                        : seen.endpoints().stream()
+                                .flatMap(view -> view instanceof EndpointView.Silent silent
+                                                && !isExplained(finding -> finding.isOn(
+                                                        view.endpoint().address()))
+                                        ? Stream.of(down(view.endpoint().address(), silent.why()))
+                                        : Stream.empty())
+                                .toList();
+            case ClusterHealth.Blind(var reasons) -> isExplained(_ -> true) ? List.of() : List.of(unclear(reasons));
+        };
+    }
+
+    private boolean isExplained(Predicate<Finding> about) {
+        return found.stream().filter(Finding::matters).anyMatch(about);
+    }
+
+    private static boolean explains(Finding finding, Member member) {
+        return finding.matters() && finding.subject() instanceof Subject.Host(var host) && member.isAt(host);
+    }
+
+    private Finding down(Address host, String why) {
+        var finding = DOWN.on(host, host + " is down, and I do not know why.").shownBy(Clue.read(seen.at(), why));
+        if (seen.unit(host).isEmpty()) {
+            return finding.meaning(withoutLogin(host))
+                    .curedBy(new Cure.ByHand(
+                            "Read etcd's log on " + host + ". Where systemd runs etcd:",
+                            "journalctl -u 'etcd*' -n 100"));
+        }
+        var log = seen.exam().log(host);
+        var errors = log.stream().filter(LogLine::isTrouble).toList();
+        var quoted = errors.isEmpty() ? log : errors;
+        var unit = seen.unit(host).orElseThrow();
+        return finding.shownBy(quoted.stream()
+                        .skip(Math.max(0, quoted.size() - LAST_ERRORS))
+                        .map(Clue::logged)
+                        .toList())
+                .meaning(unit.name() + " is " + unit.activeState() + " (" + unit.subState()
+                        + "). Do not replace it without a cause: a new member may fail in the same way.")
+                .curedBy(new Cure.Command("Read more of its log:", "logs " + host));
+    }
+
+    /// What the kind of silence says by itself.
+    private String withoutLogin(Address host) {
+        var silence = seen.endpoints().stream()
+                .flatMap(view -> view instanceof EndpointView.Silent silent
+                                && view.endpoint().address().equals(host)
+                        ? Stream.of(silent.kind())
+                        : Stream.empty())
+                .findFirst();
+        return "I cannot look at etcd on its host."
+                + silence.map(kind -> switch (kind) {
+                            case REFUSED -> " The host is up, and nothing listens on etcd's port.";
+                            case TIMEOUT ->
+                                " Either the host is down, or a firewall drops my packets. A login on " + host
+                                        + " tells which.";
+                            case TLS, DENIED, OTHER -> "";
+                        })
+                        .orElse("");
+    }
+
+    private Finding unclear(List<String> reasons) {
+        return UNCLEAR.inCluster("The endpoints disagree, and I do not know why.")
+                .shownBy(reasons.stream()
+                        .map(reason -> Clue.read(seen.at(), reason))
+                        .toList())
+                .curedBy(new Cure.ByHand("Check that all endpoints in my configuration belong to this cluster."));
+    }
+}

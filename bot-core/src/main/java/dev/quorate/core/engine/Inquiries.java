@@ -1,0 +1,81 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Checkups;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.Incoming;
+import java.util.List;
+import java.util.stream.Stream;
+/// Answers the questions about a cluster: one look, then the report. They work while a run is under way.
+
+final class Inquiries {
+    private static final int MOST_BUTTONS = 5;
+
+    private final Parts parts;
+    private final Rooms rooms;
+
+    private final Notifier notifier;
+    private final Checkups checkups;
+
+    Inquiries(Parts parts, Rooms rooms, Ledger ledger, Notifier notifier) {
+        this.parts = parts;
+        this.rooms = rooms;
+
+        this.notifier = notifier;
+        var furthest = new FurthestSeen(parts.store().sightings(), ledger.lineages());
+        checkups = new Checkups(
+                seen -> OpenRuns.in(
+                        furthest.in(
+                                seen,
+                                rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
+                        ledger),
+                parts.clock());
+    }
+
+    void answer(Incoming incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {
+        switch (rooms.find(incoming, inquiry.cluster())) {
+            case Rooms.No(var refusal) ->
+                notifier.offer(incoming.place(), new Notice.Refused(refusal), onEach(incoming, inquiry));
+            case Rooms.One(var queue) -> answer(incoming, inquiry, queue.cluster());
+        }
+    }
+
+    private void answer(Incoming incoming, ParsedCommand.Inquiry inquiry, Watched cluster) throws InterruptedException {
+        var question = inquiry.question();
+        var seen = checkups.at(cluster, question.details());
+        tell(incoming, question.answer(inquiry.member(), seen), seen);
+        if (question.samplesTwice()) {
+            var later = checkups.again(cluster, seen);
+            question.followUp(inquiry.member(), seen, later).ifPresent(report -> tell(incoming, report, later));
+        }
+    }
+
+    private void tell(Incoming incoming, Report report, ClusterState seen) {
+        var allowed = parts.people().whois(incoming.account()).isPresent() ? report : report.withoutLogs();
+        var buttons = rooms.clusters(incoming).size() > 1
+                ? allowed.buttons().stream()
+                        .map(command -> command + " on " + seen.name())
+                        .toList()
+                : allowed.buttons();
+        var times = Stream.concat(
+                Stream.of(seen.at()),
+                report.findings().stream()
+                        .flatMap(finding -> finding.evidence().stream())
+                        .map(Clue::at));
+        notifier.tell(incoming.place(), new Notice.Reported(allowed.offering(buttons)), times.toList());
+    }
+
+    /// The same question for each cluster of the room, as far as a row of buttons goes.
+    private List<String> onEach(Incoming incoming, ParsedCommand.Inquiry inquiry) {
+        var words = inquiry.question().phrase().head()
+                + inquiry.member().map(member -> " " + member).orElse("");
+        return rooms.clusters(incoming).stream()
+                .limit(MOST_BUTTONS)
+                .map(name -> words + " on " + name)
+                .toList();
+    }
+}

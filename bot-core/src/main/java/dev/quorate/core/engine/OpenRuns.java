@@ -1,0 +1,44 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.run.Progress;
+import java.util.stream.Collectors;
+/// Tells a look what the bot itself is doing to the cluster, so that its own steps are not taken for faults.
+
+final class OpenRuns {
+    private OpenRuns() {}
+
+    static ClusterState in(ClusterState seen, Ledger ledger) {
+        return seen.with(seen.exam()
+                .beside(ledger.open(seen.name()).stream().map(OpenRuns::of).toList()));
+    }
+
+    private static OpenRun of(Progress run) {
+        var plan = run.request().plan();
+        var hosts = plan.steps().stream()
+                .limit(run.begun())
+                .filter(step -> step.changes() && step.risk() != Risk.READ_ONLY)
+                .flatMap(step -> step.effects().host().stream())
+                .collect(Collectors.toSet());
+        return new OpenRun(
+                run.digest().brief(),
+                plan.title(),
+                state(run),
+                run.mark() + " of " + run.steps(),
+                run.updated(),
+                hosts,
+                run.choices().isEmpty() ? "" : HaltedRunText.ofAbort(run).strip());
+    }
+
+    private static OpenRun.State state(Progress run) {
+        return switch (run.state()) {
+            case WAITING, DONE, FAILED, DENIED, EXPIRED, VOID -> OpenRun.State.WAITING;
+            case RUNNING, PAUSED -> OpenRun.State.RUNNING;
+            case STOPPED -> OpenRun.State.STOPPED;
+            case NEEDS_PERSON -> run.choices().contains("retry") ? OpenRun.State.HALTED : OpenRun.State.STUCK;
+        };
+    }
+}

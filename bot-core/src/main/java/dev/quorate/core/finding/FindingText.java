@@ -1,0 +1,51 @@
+package dev.quorate.core.finding;
+
+import dev.quorate.core.cluster.Utc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+/// Puts findings into words, in the same way wherever they are shown.
+
+public final class FindingText {
+    private static final int MOST_CLUES = 5;
+
+    private FindingText() {}
+
+    /// Cause, evidence, meaning and cures.
+    public static List<Report.Row> whole(Finding finding) {
+        var rows = new ArrayList<>(cause(finding));
+        rows.addAll(cures(finding));
+        return rows;
+    }
+
+    /// Cause, evidence and meaning.
+    public static List<Report.Row> cause(Finding finding) {
+        var rows = new ArrayList<Report.Row>(List.of(Report.Row.text(finding.summary())));
+        finding.evidence().stream().limit(MOST_CLUES).map(FindingText::row).forEach(rows::add);
+        if (!finding.meaning().isEmpty()) {
+            rows.add(Report.Row.text(finding.meaning()));
+        }
+        return rows;
+    }
+
+    public static List<Report.Row> cures(Finding finding) {
+        var rows = new ArrayList<Report.Row>();
+        for (var cure : finding.cures()) {
+            rows.add(Report.Row.text(cure.words()));
+            cure.lines().forEach(line -> rows.add(Report.Row.command(line)));
+        }
+        return rows;
+    }
+
+    /// The cures as one text, with each command in backticks on a line of its own.
+    public static String advice(Finding finding) {
+        return cures(finding).stream()
+                .map(row -> row.style() == Report.Style.COMMAND ? "`" + row.text() + "`" : row.text())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static Report.Row row(Clue clue) {
+        var text = Utc.clock(clue.at()) + "  " + clue.text();
+        return clue.quoted() ? Report.Row.quote(text) : Report.Row.columns(text);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.quorate.core.finding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+/// An answer about a cluster, without any chat's markup.
+///
+/// - `findings`: those that the rows speak of, for programs
+/// - `buttons`: commands that a click sends
+/// - `moreFollows`: a second report will come, so a script should wait for it
+
+public record Report(
+        Verdict verdict,
+        List<Row> rows,
+        List<Finding> findings,
+        List<String> buttons,
+        Optional<Attachment> file,
+        boolean moreFollows) {
+
+    /// NONE is for an answer that does not judge the cluster.
+    public enum Verdict {
+        NONE,
+        HEALTHY,
+        UNHEALTHY
+    }
+
+    public enum Style {
+        HEADLINE,
+        TEXT,
+        /// Text of a host or of etcd. It is set apart, so that nobody takes it for the bot's.
+        QUOTE,
+        /// To be pasted as it is.
+        COMMAND,
+        /// Aligned with its neighbors.
+        COLUMNS
+    }
+
+    public record Row(Style style, String text) {
+        public static final Row GAP = text("");
+
+        public static Row headline(String text) {
+            return new Row(Style.HEADLINE, text);
+        }
+
+        public static Row text(String text) {
+            return new Row(Style.TEXT, text);
+        }
+
+        public static Row quote(String text) {
+            return new Row(Style.QUOTE, text);
+        }
+
+        public static Row command(String text) {
+            return new Row(Style.COMMAND, text);
+        }
+
+        public static Row columns(String text) {
+            return new Row(Style.COLUMNS, text);
+        }
+
+        private String plain() {
+            return switch (style) {
+                case HEADLINE, TEXT -> text;
+                case QUOTE -> "  | " + text;
+                case COMMAND, COLUMNS -> "  " + text;
+            };
+        }
+    }
+
+    /// A text file. It may hold lines of logs.
+    public record Attachment(String name, String title, String text) {}
+
+    public Report {
+        rows = List.copyOf(rows);
+        findings = List.copyOf(findings);
+        buttons = List.copyOf(buttons);
+    }
+
+    public static Report of(List<Row> rows) {
+        return new Report(Verdict.NONE, rows, List.of(), List.of(), Optional.empty(), false);
+    }
+
+    public Report judging(boolean healthy) {
+        return new Report(healthy ? Verdict.HEALTHY : Verdict.UNHEALTHY, rows, findings, buttons, file, moreFollows);
+    }
+
+    public Report about(List<Finding> found) {
+        return new Report(verdict, rows, found, buttons, file, moreFollows);
+    }
+
+    public Report offering(List<String> commands) {
+        return new Report(verdict, rows, findings, commands, file, moreFollows);
+    }
+
+    public Report attaching(Attachment attachment) {
+        return new Report(verdict, rows, findings, buttons, Optional.of(attachment), moreFollows);
+    }
+
+    public Report toBeContinued() {
+        return new Report(verdict, rows, findings, buttons, file, true);
+    }
+
+    /// Returns the report for somebody who may not read the hosts' logs.
+    public Report withoutLogs() {
+        var kept = new ArrayList<>(
+                rows.stream().filter(row -> row.style() != Style.QUOTE).toList());
+        if (kept.size() < rows.size() || file.isPresent()) {
+            kept.add(Row.text("I show logs only to people who are listed in my configuration."));
+        }
+        return new Report(
+                verdict,
+                kept,
+                findings.stream().map(Finding::withoutLogs).toList(),
+                buttons,
+                Optional.empty(),
+                moreFollows);
+    }
+
+    public String text() {
+        return rows.stream().map(Row::plain).collect(Collectors.joining("\n"));
+    }
+}

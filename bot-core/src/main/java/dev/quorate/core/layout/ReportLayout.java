@@ -1,0 +1,59 @@
+package dev.quorate.core.layout;
+
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.Escaped;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.stream.Collectors;
+/// Lays out a report: prose first, and the columns at its end as a table.
+
+final class ReportLayout {
+    private ReportLayout() {}
+
+    static Sheet of(Report report, Budget budget) {
+        var rows = report.rows();
+        var prose = rows.size();
+        while (prose > 1 && rows.get(prose - 1).style() == Report.Style.COLUMNS) {
+            prose--;
+        }
+        var lines = new ArrayList<Line>();
+        var columns = new ArrayList<Line>();
+        var remaining = budget.message() - 200;
+        for (var at = 0; at < rows.size(); at++) {
+            var line = at < prose ? line(rows.get(at)) : Line.of(rows.get(at).text());
+            remaining -= line.length() + 1;
+            // Half a command is another command, and the lines after a missing one may depend on it.
+            if (remaining < 0 || line.length() > budget.line()) {
+                lines.add(Line.of("The whole answer is in the attached file."));
+                return new Sheet(lines, columns, false, Optional.of(whole(report))).offering(report.buttons());
+            }
+            (at < prose ? lines : columns).add(line);
+        }
+        return new Sheet(lines, columns, false, report.file().map(ReportLayout::document)).offering(report.buttons());
+    }
+
+    private static Line line(Report.Row row) {
+        return switch (row.style()) {
+            case HEADLINE -> Line.bold(row.text());
+            case TEXT -> Line.of("").andMarked(row.text());
+            case QUOTE -> Line.of("| ").andCode(row.text());
+            case COMMAND -> Line.of("").andCode(row.text());
+            case COLUMNS -> Line.of("\u2022 " + row.text());
+        };
+    }
+
+    private static Document whole(Report report) {
+        return document(new Report.Attachment(
+                "answer.txt",
+                "The whole answer",
+                report.text() + "\n"
+                        + report.file().map(file -> "\n" + file.text()).orElse("")));
+    }
+
+    private static Document document(Report.Attachment file) {
+        return new Document(
+                file.name(),
+                file.title(),
+                file.text().lines().map(line -> Escaped.line(line) + "\n").collect(Collectors.joining()));
+    }
+}

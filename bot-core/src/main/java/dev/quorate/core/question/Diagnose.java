@@ -1,0 +1,149 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Subject;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Target;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+/// `diagnose [MEMBER]`: what is wrong, the evidence, what it means, and last the one thing to do.
+
+public record Diagnose() implements Question {
+    /// More causes than these are only named. The attached file has all of them.
+    private static final int EXPLAINED = 3;
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("diagnose X:MEMBER?");
+    }
+
+    @Override
+    public String summary() {
+        return "what is wrong, the evidence, and the mildest cure";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return new Health().details();
+    }
+
+    @Override
+    public boolean samplesTwice() {
+        return true;
+    }
+
+    @Override
+    public Report answer(Optional<Target> member, ClusterState seen) {
+        var all = Findings.in(seen);
+        var host = member.flatMap(target -> NamedHost.in(seen, target));
+        var shown = about(host, all);
+        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
+        if (member.isPresent() && host.isEmpty()) {
+            rows.add(NamedHost.unknown(seen, member.get()));
+        }
+        host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)))
+                .ifPresent(named -> rows.add(Report.Row.text("I found nothing wrong on " + named + " itself.")));
+        rows.addAll(explained(shown));
+        var measures = isOpen(seen, all);
+        if (measures) {
+            rows.add(Report.Row.text("I measure disks, network and load for a few more seconds."));
+        }
+        var report = report(rows, seen, all, shown);
+        return measures ? report.toBeContinued() : report;
+    }
+
+    @Override
+    public Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second) {
+        var before = Findings.in(first);
+        var all = Findings.in(second);
+        var fresh = all.stream()
+                .filter(finding -> finding.matters() && before.stream().noneMatch(finding::isLike))
+                .toList();
+        if (fresh.isEmpty()) {
+            return Optional.of(Report.of(List.of(
+                                    Report.Row.text("The measurement of " + second.name() + " shows nothing new.")))
+                            .judging(Findings.areHealthy(second, all))
+                            .about(all))
+                    .filter(_ -> isOpen(first, before));
+        }
+        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(second, all))));
+        rows.addAll(explained(fresh));
+        return Optional.of(report(rows, second, all, fresh));
+    }
+
+    /// Whether the first look leaves the question open, and there is somebody to measure.
+    private static boolean isOpen(ClusterState seen, List<Finding> findings) {
+        return !seen.answered().isEmpty()
+                && findings.stream().noneMatch(finding -> finding.matters() && finding.layer() != Layer.UNKNOWN);
+    }
+
+    /// Puts the named host's findings before those of other hosts. What concerns all keeps its place, because its cure
+    /// may have to come first.
+    private static List<Finding> about(Optional<Address> host, List<Finding> all) {
+        return all.stream()
+                .sorted(Comparator.comparing((Finding finding) -> !finding.matters())
+                        .thenComparing(finding -> host.isPresent()
+                                && finding.subject() instanceof Subject.Host
+                                && !finding.isOn(host.get())
+                                && !Findings.comesFirst(finding)))
+                .toList();
+    }
+
+    /// The same cause on several hosts is explained once.
+    private static List<Report.Row> explained(List<Finding> findings) {
+        var rows = new ArrayList<Report.Row>();
+        var told = new HashSet<Code>();
+        for (var finding : findings) {
+            if (finding.matters() && told.size() < EXPLAINED && told.add(finding.code())) {
+                rows.add(Report.Row.GAP);
+                rows.addAll(FindingText.cause(finding));
+            } else {
+                rows.add(Report.Row.text(finding.summary()));
+            }
+        }
+        toCure(findings).ifPresent(first -> {
+            rows.add(Report.Row.GAP);
+            if (findings.stream().filter(Finding::matters).count() > 1
+                    && first.subject() instanceof Subject.Host(var host)) {
+                rows.add(Report.Row.text("Begin with " + host + "."));
+            }
+            rows.addAll(FindingText.cures(first));
+        });
+        return rows;
+    }
+
+    private static Optional<Finding> toCure(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.matters() && !finding.cures().isEmpty())
+                .findFirst();
+    }
+
+    private static Report report(List<Report.Row> rows, ClusterState seen, List<Finding> all, List<Finding> shown) {
+        var report = Report.of(rows)
+                .judging(Findings.areHealthy(seen, all))
+                .about(all)
+                .offering(toCure(shown).map(Finding::commands).orElse(List.of()));
+        var leavesOut = shown.stream()
+                        .filter(Finding::matters)
+                        .map(Finding::code)
+                        .distinct()
+                        .count()
+                > EXPLAINED;
+        return leavesOut || shown.stream().anyMatch(finding -> finding.layer() == Layer.UNKNOWN)
+                ? report.attaching(new Dossier(seen, all).file())
+                : report;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+/// `health`: the state, then cause and next step, then one line per member.
+
+public record Health() implements Question {
+    private static final int MOST_FINDINGS = 6;
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("health");
+    }
+
+    @Override
+    public String summary() {
+        return "the state of the cluster, and one line per member";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.ALL_STORED_DATA, Detail.VITALS, Detail.HASHES);
+    }
+
+    @Override
+    public Report answer(Optional<Target> member, ClusterState seen) {
+        var findings = Findings.in(seen);
+        var first = findings.stream()
+                .filter(finding -> finding.matters() && !finding.cures().isEmpty())
+                .findFirst();
+        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
+        for (var finding : findings.stream().limit(MOST_FINDINGS).toList()) {
+            rows.addAll(
+                    first.filter(finding::equals).isPresent()
+                            ? FindingText.whole(finding)
+                            : List.of(Report.Row.text(finding.summary())));
+        }
+        if (findings.size() > MOST_FINDINGS) {
+            rows.add(Report.Row.text("`diagnose` has " + (findings.size() - MOST_FINDINGS) + " more."));
+        }
+        seen.exam().runs().stream()
+                .filter(run -> !run.isUnderWay())
+                .forEach(run -> rows.add(
+                        Report.Row.text("Plan " + run.plan() + ", \"" + run.title() + "\", waits for approval.")));
+        rows.add(Report.Row.text("Seen at " + Utc.clock(seen.at()) + data(seen) + "."));
+        rows.addAll(new MemberTable(seen).rows());
+        var buttons = Stream.concat(
+                first.stream().flatMap(finding -> finding.commands().stream().limit(1)),
+                findings.stream().anyMatch(Finding::matters) ? Stream.of("diagnose") : Stream.empty());
+        return Report.of(rows)
+                .judging(Findings.areHealthy(seen, findings))
+                .about(findings)
+                .offering(buttons.toList());
+    }
+
+    private static String data(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return "";
+        }
+        var compared = switch (DataComparison.of(seen, clear)) {
+            case DataComparison.Equal equal when clear.healthyVoters().size() > 1 -> ": " + equal.words();
+            case DataComparison.Open(var why) ->
+                ", revision " + clear.revision() + ". The data was not compared: " + why;
+            case DataComparison.Equal _, DataComparison.Different _ -> ", revision " + clear.revision();
+        };
+        return compared
+                + (clear.isAll(Generation.V2)
+                        ? ". Over the v2 API, a member is up if it has just read through the quorum"
+                        : "");
+    }
+}

@@ -1,0 +1,92 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.finding.Report;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+/// One line per member, with only those figures that were read.
+
+record MemberTable(ClusterState seen) {
+
+    private record Entry(String state, String where, List<String> facts) {}
+
+    List<Report.Row> rows() {
+        var entries = seen.health() instanceof ClusterHealth.Clear clear
+                ? clear.members().stream()
+                        .sorted(Comparator.comparing(Member::where))
+                        .map(member -> of(clear, member))
+                        .toList()
+                : seen.endpoints().stream().map(this::of).toList();
+        var width =
+                entries.stream().mapToInt(entry -> entry.where().length()).max().orElse(1);
+        return entries.stream()
+                .map(entry -> Report.Row.columns(String.format(
+                        Locale.ROOT,
+                        "%-4s  %-" + width + "s  %s",
+                        entry.state(),
+                        entry.where(),
+                        String.join(", ", entry.facts()))))
+                .toList();
+    }
+
+    private Entry of(ClusterHealth.Clear clear, Member member) {
+        var facts = new ArrayList<String>();
+        if (member.learner() || member.id().equals(clear.leader())) {
+            facts.add(member.learner() ? "learner" : "leader");
+        }
+        if (clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
+            facts.add(why);
+            facts.addAll(unit(new Address(member.where())));
+            return new Entry("DOWN", member.where(), facts);
+        }
+        seen.answeringAs(member.id()).ifPresent(view -> facts.addAll(figures(view)));
+        return new Entry("up", member.where(), facts);
+    }
+
+    private Entry of(EndpointView view) {
+        var host = view.endpoint().address();
+        return switch (view) {
+            case EndpointView.Answered answered ->
+                new Entry(
+                        "up",
+                        host.value(),
+                        Stream.concat(
+                                        Stream.of(
+                                                answered.reading() instanceof EndpointView.Current
+                                                        ? "cluster "
+                                                                + answered.status()
+                                                                        .clusterId()
+                                                        : "no quorum"),
+                                        figures(answered).stream())
+                                .toList());
+            case EndpointView.Silent silent ->
+                new Entry(
+                        silent.kind() == EndpointView.Silence.REFUSED ? "DOWN" : "?",
+                        host.value(),
+                        Stream.concat(Stream.of(silent.why()), unit(host).stream())
+                                .toList());
+        };
+    }
+
+    private List<String> figures(EndpointView.Answered view) {
+        var figures = new ArrayList<>(List.of("etcd " + view.status().version()));
+        if (view.status().dbBytes() > 0) {
+            figures.add("db " + (view.status().dbBytes() >> 20) + " MiB");
+        }
+        return figures;
+    }
+
+    private List<String> unit(Address host) {
+        return seen.unit(host).stream()
+                .map(unit -> unit.name() + " "
+                        + (unit.masked() ? "masked" : unit.crashLoops() ? "crash-loops" : unit.activeState()))
+                .toList();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+/// `members`: the member list as etcd has it.
+
+record Members() implements Question {
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("members");
+    }
+
+    @Override
+    public String summary() {
+        return "the member list with ids, roles and addresses";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of();
+    }
+
+    @Override
+    public Report answer(Optional<Target> member, ClusterState seen) {
+        var rows = new ArrayList<Report.Row>();
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            rows.add(Report.Row.text(
+                    "members of " + seen.name() + " (cluster " + clear.id() + "), observed " + Utc.clock(seen.at())));
+            clear.members().forEach(one -> rows.add(row(clear, one)));
+            return Report.of(rows);
+        }
+        rows.add(Report.Row.text("I cannot read a current member list of " + seen.name() + ". `diagnose` says why."));
+        rows.addAll(new MemberTable(seen).rows());
+        return Report.of(rows).offering(List.of("diagnose"));
+    }
+
+    private static Report.Row row(ClusterHealth.Clear clear, Member member) {
+        return Report.Row.columns(String.format(
+                Locale.ROOT,
+                "%-16s %-7s %-6s %s  name %s",
+                member.id(),
+                member.learner() ? "learner" : "voter",
+                member.id().equals(clear.leader()) ? "leader" : "",
+                member.peerUrls(),
+                member.started() ? member.name() : "(never started)"));
+    }
+}

@@ -1,0 +1,64 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.plan.Target;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/// Finds the host that somebody means, also without a quorum, when there is no member list to look in.
+
+final class NamedHost {
+    private NamedHost() {}
+
+    /// `word` is an address, a host's own name, a member's name or its hex id.
+    static Optional<Address> in(ClusterState seen, Target target) {
+        var word = target.word();
+        var id = MemberId.parse(word.replaceFirst("^0x", ""));
+        var listed = members(seen)
+                .filter(member -> member.isAt(new Address(word))
+                        || member.name().equalsIgnoreCase(word)
+                        || id.equals(Optional.of(member.id())))
+                .map(member -> new Address(member.where()));
+        var onHosts = seen.hosts().stream()
+                .filter(host -> host.seen()
+                                .filter(facts -> facts.hostName().equalsIgnoreCase(word))
+                                .isPresent()
+                        || host.unit()
+                                .filter(unit -> unit.memberName().equalsIgnoreCase(word))
+                                .isPresent()
+                        || (id.isPresent()
+                                && id.equals(host.seen()
+                                        .flatMap(HostView.Facts::data)
+                                        .flatMap(HostView.DataDirectory::wal)
+                                        .map(HostView.WalIdentity::member))))
+                .map(HostView::address);
+        return Stream.of(all(seen).filter(host -> host.value().equalsIgnoreCase(word)), listed, onHosts)
+                .flatMap(hosts -> hosts)
+                .findFirst();
+    }
+
+    /// Says that the word means nobody, and who there is.
+    static Report.Row unknown(ClusterState seen, Target target) {
+        return Report.Row.text("No member is called `" + target.word() + "`. I know "
+                + all(seen).map(Address::value).distinct().sorted().collect(Collectors.joining(", ")) + ".");
+    }
+
+    private static Stream<Address> all(ClusterState seen) {
+        return Stream.concat(
+                seen.hosts().stream().map(HostView::address),
+                seen.endpoints().stream().map(view -> view.endpoint().address()));
+    }
+
+    private static Stream<Member> members(ClusterState seen) {
+        return seen.answered().stream().flatMap(view -> switch (view.reading()) {
+            case EndpointView.Current current -> current.members().stream();
+            case EndpointView.NotCurrent stale -> stale.members().stream();
+        });
+    }
+}

@@ -1,0 +1,79 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import java.util.List;
+/// The first line of `health` and `diagnose`: what clients get from the cluster now.
+
+public final class StateLine {
+    private StateLine() {}
+
+    public static String of(ClusterState seen) {
+        return of(seen, Findings.in(seen));
+    }
+
+    static String of(ClusterState seen, List<Finding> findings) {
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear -> seen.name() + of(seen, clear, findings);
+            case ClusterHealth.NoQuorum _ ->
+                isOwnTrouble(findings) || seesNothing(seen)
+                        ? "I cannot see " + seen.name() + ". It may be healthy."
+                        : seen.name() + " is without quorum: reads and writes fail.";
+            case ClusterHealth.Blind _ ->
+                isOwnTrouble(findings)
+                        ? "I cannot see " + seen.name() + ". It may be healthy."
+                        : seen.name() + " is split: its members disagree about the cluster.";
+        };
+    }
+
+    private static boolean seesNothing(ClusterState seen) {
+        return seen.endpoints().stream()
+                        .allMatch(view -> view instanceof EndpointView.Silent silent
+                                && silent.kind() != EndpointView.Silence.REFUSED)
+                && seen.hosts().stream().allMatch(host -> host.seen().isEmpty());
+    }
+
+    /// A run of the bot's own really stops members, while its other troubles only hide them.
+    private static boolean isOwnTrouble(List<Finding> findings) {
+        return findings.stream()
+                .anyMatch(finding -> finding.layer() == Layer.BOT && finding.matters() && !Findings.isOwnRun(finding));
+    }
+
+    private static String of(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
+        var quorum = clear.quorum();
+        var count = quorum.healthy() == quorum.voters()
+                ? quorum.voters() + (quorum.voters() == 1 ? " voter, " : " voters, ") + quorum.healthy() + " healthy."
+                : quorum.healthy() + " of " + quorum.voters() + " members are up.";
+        var reserve = quorum.failureTolerance() > 0
+                ? " It can lose " + quorum.failureTolerance() + "."
+                : quorum.healthy() == quorum.voters() ? " One failure stops it." : " One more failure stops it.";
+        if (!clear.alarms().isEmpty()) {
+            return " is up, but writes are refused (alarm "
+                    + clear.alarms().getFirst().kind() + "): " + count;
+        }
+        return " is " + word(seen, clear, findings) + ": " + count + reserve;
+    }
+
+    private static String word(ClusterState seen, ClusterHealth.Clear clear, List<Finding> findings) {
+        var copies = new Copies(seen, clear);
+        if (clear.quorum().healthy() < clear.quorum().voters()) {
+            return copies.unique().isEmpty() ? "degraded" : "degraded, and it lacks data";
+        }
+        if (copies.lost().isPresent() || !copies.unique().isEmpty()) {
+            return "up, but it lacks data";
+        }
+        if (DataComparison.of(seen, clear) instanceof DataComparison.Different) {
+            return "up, but its members hold different data";
+        }
+        if (findings.stream().anyMatch(finding -> finding.matters() && finding.layer() == Layer.LOAD)) {
+            return "up, but slow";
+        }
+        return Findings.areHealthy(seen, findings) ? "healthy" : "up, but needs attention";
+    }
+}

@@ -1,0 +1,5 @@
+/// The questions that are answered from one look at a cluster. [Questions] lists them.
+@NullMarked
+package dev.quorate.core.question;
+
+import org.jspecify.annotations.NullMarked;
