@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// One cluster's etcd, using the right API for each member: gRPC, or the v2 API if `/version` shows that the member
@@ -79,6 +81,11 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
         var time = new Time(deadline);
         return port(generation(endpoint, deadline)).mayAdminister(endpoint, time.left());
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return today.vitals(endpoint, parts, deadline);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every look and call has a connection of its
 /// own.
@@ -27,6 +29,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final History history;
     private final StoredList storedList;
     private final RootCheck rootCheck;
+    private final VitalsCall vitalsCall;
     private final Calls calls;
     private final SnapshotDirectory snapshotDirectory;
 
@@ -41,6 +44,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         history = new History(dialer, logins);
         storedList = new StoredList(dialer, logins);
         rootCheck = new RootCheck(dialer, logins);
+        vitalsCall = new VitalsCall(access, trust, rootCheck, calling, clock);
         calls = new Calls(dialer, logins, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 
@@ -79,7 +83,13 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     @Override
     public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
         return calling.within(deadline, () -> rootCheck.denial(endpoint, deadline))
-                .flatMap(why -> why);
+                .flatMap(why -> why)
+                .map(SilenceCause::clause);
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return vitalsCall.at(endpoint, parts, deadline);
     }
 
     @Override

@@ -22,6 +22,9 @@ import java.util.concurrent.ExecutorService;
 /// request goes to this member, once.
 final class HttpConnection implements AutoCloseable {
     private static final long LONGEST_BODY_BYTES = 1 << 20;
+    /// With `--metrics=extensive` a member's metrics come near a megabyte.
+    private static final long LONGEST_METRICS_BYTES = 4 << 20;
+
     private static final String JSON = "application/json";
 
     private final HttpClient client;
@@ -68,6 +71,12 @@ final class HttpConnection implements AutoCloseable {
     /// Times out `before` ahead of the deadline, to leave time for another request.
     HttpAnswer get(String path, Duration before) throws IOException, InterruptedException {
         return send("GET", path, BodyPublishers.noBody(), left().minus(before));
+    }
+
+    HttpAnswer getLong(String path) throws IOException, InterruptedException {
+        return new HttpAnswer(client.send(
+                request("GET", path, BodyPublishers.noBody(), left()),
+                BodyHandlers.limiting(BodyHandlers.ofString(), LONGEST_METRICS_BYTES)));
     }
 
     HttpAnswer head(String path) throws IOException, InterruptedException {

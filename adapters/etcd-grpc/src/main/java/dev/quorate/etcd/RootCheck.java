@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.StatusRuntimeException;
@@ -11,7 +12,7 @@ import java.util.Optional;
 /// comes: etcd checks the role as for a change of members, then refuses without reading or writing anything.
 record RootCheck(Dialer dialer, Logins logins) {
     /// Empty if we are root, or if the member does not say.
-    Optional<String> denial(Url endpoint, Duration within) {
+    Optional<Vitals.Denial> denial(Url endpoint, Duration within) {
         try {
             ask(endpoint, within);
             return Optional.empty();

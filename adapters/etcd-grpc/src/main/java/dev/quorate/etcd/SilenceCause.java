@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -55,20 +56,29 @@ record SilenceCause(Silence kind, String clause) {
     }
 
     private static Optional<SilenceCause> denied(Failure failure) {
-        return failure.isDenial() ? Optional.of(new SilenceCause(Silence.DENIED, denial(failure))) : Optional.empty();
+        return failure.isDenial()
+                ? Optional.of(new SilenceCause(Silence.DENIED, clause(denial(failure))))
+                : Optional.empty();
     }
 
-    static String denial(Failure failure) {
+    static Vitals.Denial denial(Failure failure) {
         if (failure.says("user name is empty")) {
-            return "permission denied: etcd asks for a user and none is configured";
+            return Vitals.Denial.NO_USER;
         }
         if (failure.says("invalid user ID or password")) {
-            return "permission denied: etcd knows no such user and password";
+            return Vitals.Denial.WRONG_PASSWORD;
         }
-        if (failure.wantsNewToken()) {
-            return "permission denied: it does not take the token of my login";
-        }
-        return "permission denied: the configured user needs the role root";
+        return failure.wantsNewToken() ? Vitals.Denial.TOKEN_REFUSED : Vitals.Denial.NOT_ROOT;
+    }
+
+    static String clause(Vitals.Denial denial) {
+        return "permission denied: "
+                + switch (denial) {
+                    case NO_USER -> "etcd asks for a user and none is configured";
+                    case WRONG_PASSWORD -> "etcd knows no such user and password";
+                    case TOKEN_REFUSED -> "it does not take the token of my login";
+                    case NOT_ROOT -> "the configured user needs the role root";
+                };
     }
 
     private static Optional<SilenceCause> tls(Failure failure) {

@@ -1,4 +1,70 @@
 package dev.quorate.core.cluster;
 
+import java.util.List;
+import java.util.Optional;
+
 /// What is read at an endpoint only to find a cause.
-public record Vitals() {}
+///
+/// - `credentials`: what the bot shows there
+/// - `denial`: why etcd turns the bot away, if it does
+/// - `samples`: of the member's metrics, the oldest first; at most two
+/// - `peerPort`: what the member's peer port shows
+/// - `resampled`: whether a second sample was tried, so that missing metrics are no accident
+public record Vitals(
+        Credentials credentials,
+        Contact clientPort,
+        Optional<Denial> denial,
+        List<Metrics> samples,
+        Contact peerPort,
+        boolean resampled) {
+
+    public static final Vitals NONE = new Vitals(Credentials.NONE, new Contact.Untried(), Optional.empty(), List.of());
+
+    /// What can be asked for.
+    public enum Part {
+        /// Whether the port takes a connection. A frozen member does not delay this.
+        CONNECTION,
+        /// CONNECTION, and what the port speaks and shows.
+        HANDSHAKE,
+        DENIAL,
+        METRICS
+    }
+
+    public enum Denial {
+        NO_USER,
+        WRONG_PASSWORD,
+        TOKEN_REFUSED,
+        NOT_ROOT
+    }
+
+    public Vitals {
+        samples = List.copyOf(samples);
+    }
+
+    public Vitals(Credentials credentials, Contact clientPort, Optional<Denial> denial, List<Metrics> samples) {
+        this(credentials, clientPort, denial, samples, new Contact.Untried(), false);
+    }
+
+    public Optional<Metrics> latest() {
+        return samples.isEmpty() ? Optional.empty() : Optional.of(samples.getLast());
+    }
+
+    /// The size in bytes at which this member's database raises NOSPACE. Empty if it was not read, or there is none.
+    public Optional<Long> quota() {
+        return latest().flatMap(sample -> sample.of(Metric.QUOTA)).filter(bytes -> bytes > 0);
+    }
+
+    /// Returns what the counters have gained between the two samples; empty if etcd has restarted between them.
+    public Optional<Metrics> gained() {
+        return samples.size() < 2
+                        || !samples.getFirst()
+                                .started()
+                                .equals(samples.getLast().started())
+                ? Optional.empty()
+                : Optional.of(samples.getLast().minus(samples.getFirst()));
+    }
+
+    public Vitals sampledAgain(List<Metrics> all, Contact peer) {
+        return new Vitals(credentials, clientPort, denial, all, peer, true);
+    }
+}

@@ -6,8 +6,8 @@ import dev.quorate.core.finding.Finding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-/// All detectors, the most basic causes first. Among findings of equal severity that is the order of the advice.
 
+/// All detectors, the most basic causes first. Among findings of equal severity that is the order of the advice.
 public final class Detectors {
     private Detectors() {}
 
@@ -38,11 +38,11 @@ public final class Detectors {
     }
 
     private static List<Detector> ofTheBot() {
-        return List.of();
+        return List.of(new BotCertificates(), new BotLogin(), new BotNetwork());
     }
 
     private static List<Detector> ofTheCluster() {
-        return List.of();
+        return List.of(new Quota(), new KnownBugs());
     }
 
     private static List<Detector> ofHosts() {

@@ -8,12 +8,14 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Remembers the member list that an endpoint reported last, for completion while typing. No decision uses it.
 final class LastSeen implements EtcdPort {
@@ -57,6 +59,11 @@ final class LastSeen implements EtcdPort {
     @Override
     public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
         return etcd.mayAdminister(endpoint, deadline);
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return etcd.vitals(endpoint, parts, deadline);
     }
 
     @Override

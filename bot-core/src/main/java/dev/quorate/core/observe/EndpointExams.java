@@ -1,22 +1,174 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.MetricsUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.cluster.Vitals.Part;
 import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-/// Reads at the endpoints what only a diagnosis needs.
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+/// Reads at the endpoints what only a diagnosis needs.
 record EndpointExams(Watched cluster, Clock clock) {
+    /// Somebody waits for the first answer. What is late for it is asked again.
+    private static final Duration AT_FIRST = Duration.ofMillis(900);
+
+    private static final Duration LATER = Duration.ofSeconds(2);
+
+    /// Long enough for several elections, and for a sync that stalls to end.
+    private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(5);
+
+    private static final int USUAL_CLIENT_PORT = 2379;
+    private static final int USUAL_PEER_PORT = 2380;
 
     /// Reads the certificates of these endpoints in parallel, and with `sampled` a first sample of their metrics.
     Map<Url, Vitals> of(List<Url> endpoints, boolean sampled, ClusterState seen) throws InterruptedException {
-        return Map.of();
+        var views = seen.endpoints().stream()
+                .filter(view -> endpoints.contains(view.endpoint()))
+                .toList();
+        return each(views, view -> cluster.etcd().vitals(view.endpoint(), parts(view, sampled, seen), AT_FIRST));
     }
 
     /// Waits until a second sample tells something, and takes it.
     Map<Url, Vitals> again(ClusterState seen) throws InterruptedException {
-        return seen.exam().endpoints();
+        var views = seen.endpoints().stream().filter(view -> !isV2(view)).toList();
+        var first = each(views, view -> completed(view, seen));
+        var newest = first.values().stream()
+                .flatMap(vitals -> vitals.latest().stream())
+                .map(Metrics::at)
+                .max(Instant::compareTo);
+        if (newest.isPresent()) {
+            var left = BETWEEN_SAMPLES.minus(
+                    Duration.between(newest.get(), clock.now()).abs());
+            clock.pause(left.isPositive() ? left : Duration.ZERO);
+        }
+        var all = new HashMap<>(seen.exam().endpoints());
+        all.putAll(each(views, view -> {
+            var before = Objects.requireNonNull(first.get(view.endpoint()));
+            return before.latest()
+                    .map(one -> Stream.concat(Stream.of(one), sample(view.endpoint(), seen).stream()))
+                    .map(both -> before.sampledAgain(both.toList(), before.peerPort()))
+                    .orElse(before);
+        }));
+        return all;
+    }
+
+    private static Set<Part> parts(EndpointView view, boolean sampled, ClusterState seen) {
+        var parts = EnumSet.noneOf(Part.class);
+        switch (view) {
+            case EndpointView.Answered _ -> {
+                if (isTls(view.endpoint())) {
+                    parts.add(Part.HANDSHAKE);
+                }
+                if (sampled && !isV2(view)) {
+                    parts.add(Part.METRICS);
+                }
+            }
+            case EndpointView.Silent silent ->
+                parts.addAll(
+                        switch (silent.kind()) {
+                            case TLS, OTHER -> Set.of(Part.HANDSHAKE);
+                            case DENIED -> Set.of(Part.DENIAL);
+                            case REFUSED -> Set.of(Part.CONNECTION);
+                            // Nobody waits again for a host that may be dead.
+                            case TIMEOUT ->
+                                seen.facts(view.endpoint().address()).isPresent()
+                                        ? Set.of(Part.CONNECTION)
+                                        : Set.<Part>of();
+                        });
+        }
+        return parts;
+    }
+
+    /// Adds what the first answer could not wait for. A member that defragments serves its metrics and nothing else.
+    private Vitals completed(EndpointView view, ClusterState seen) {
+        var endpoint = view.endpoint();
+        var known = seen.exam()
+                .of(endpoint)
+                .filter(vitals -> !(vitals.clientPort() instanceof Contact.Untried) || !isTls(endpoint))
+                .orElseGet(() -> cluster.etcd().vitals(endpoint, Set.of(Part.HANDSHAKE), LATER));
+        if (known.clientPort() instanceof Contact.Unreachable && view instanceof EndpointView.Silent) {
+            return known;
+        }
+        var peer = peerUrl(endpoint, seen)
+                .map(url -> cluster.etcd()
+                        .vitals(url, Set.of(Part.HANDSHAKE), AT_FIRST)
+                        .clientPort())
+                .orElseGet(Contact.Untried::new);
+        return known.sampledAgain(known.samples().isEmpty() ? sample(endpoint, seen) : known.samples(), peer);
+    }
+
+    private List<Metrics> sample(Url endpoint, ClusterState seen) {
+        var urls = new ArrayList<>(List.of(endpoint));
+        seen.unit(endpoint.address())
+                .ifPresent(unit -> urls.addAll(MetricsUrls.of(unit).reachedAt(endpoint.host())));
+        for (var url : urls) {
+            var samples =
+                    cluster.etcd().vitals(url, Set.of(Part.METRICS), LATER).samples();
+            if (!samples.isEmpty()) {
+                return samples;
+            }
+        }
+        return List.of();
+    }
+
+    /// The peer port is tried only where the host's files cannot be read, because etcd logs each such visit as a
+    /// rejected connection. The host is always the endpoint's own.
+    private static Optional<Url> peerUrl(Url endpoint, ClusterState seen) {
+        if (seen.unit(endpoint.address()).isPresent()) {
+            return Optional.empty();
+        }
+        var listed = seen.answered().stream()
+                .flatMap(view -> switch (view.reading()) {
+                    case EndpointView.Current current -> current.members().stream();
+                    case EndpointView.NotCurrent stale -> stale.members().stream();
+                })
+                .flatMap(member -> member.peerUrls().stream())
+                .toList();
+        if (listed.isEmpty() && endpoint.port() == USUAL_CLIENT_PORT && isTls(endpoint)) {
+            return Optional.of(new Url(endpoint.scheme(), endpoint.host(), USUAL_PEER_PORT));
+        }
+        var here = listed.stream()
+                .filter(url -> url.host().equals(endpoint.host()))
+                .distinct()
+                .toList();
+        return here.size() == 1 ? Optional.of(here.getFirst()).filter(EndpointExams::isTls) : Optional.empty();
+    }
+
+    private static boolean isTls(Url url) {
+        return url.scheme().equals("https");
+    }
+
+    private static boolean isV2(EndpointView view) {
+        return view instanceof EndpointView.Answered answered
+                && answered.status().version().generation() == Generation.V2;
+    }
+
+    private static Map<Url, Vitals> each(List<EndpointView> views, Function<EndpointView, Vitals> read)
+            throws InterruptedException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var asked = new ArrayList<Future<Map.Entry<Url, Vitals>>>();
+            views.forEach(view -> asked.add(threads.submit(() -> Map.entry(view.endpoint(), read.apply(view)))));
+            return Observer.all(asked).stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, _) -> one));
+        }
     }
 }

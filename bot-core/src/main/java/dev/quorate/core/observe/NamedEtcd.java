@@ -7,12 +7,14 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Takes endpoints under the members' names, and dials the configured ones.
 public record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
@@ -44,6 +46,11 @@ public record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
     @Override
     public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
         return etcd.mayAdminister(names.dialed(endpoint), deadline);
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return etcd.vitals(names.dialed(endpoint), parts, deadline);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The commands to type when a database has reached its quota and etcd refuses writes: compact, defragment each member
 /// with the leader last, and disarm the alarm.
@@ -34,33 +35,42 @@ public record FreeingSpace(ClusterState seen, ClusterHealth.Clear health) {
     public String instead() {
         return VersionEffect.warnings(health.versions(), VersionEffect.Moment.DEFRAGMENTING) + "Free space first, on "
                 + place() + " as root, one line after the other:\n"
-                + String.join("\n", commands())
+                + commands().stream().map(line -> "`" + line + "`").collect(Collectors.joining("\n"))
                 + "\n"
                 + "The first line forgets old revisions: a client that watches or pages from one of them has to start"
                 + " over. Each `defrag` holds up its member, some seconds for a GB. If the alarm comes back, raise"
                 + " `quota-backend-bytes` on every member. Then ask again.";
     }
 
-    private String place() {
+    /// The host on which the commands are typed.
+    public String place() {
         return endpoints(seen, health).getFirst().host();
     }
 
     /// Waits for the compaction, because anything not yet removed would stay in the file. A large file takes longer
     /// than etcdctl's timeout of 5 s.
-    private List<String> commands() {
+    public List<String> commands() {
         var endpoints = endpoints(seen, health);
         var first = endpoints.getFirst();
         var commands = new ArrayList<String>();
         commands.add(line(first, "--command-timeout=10m compaction --physical " + health.revision()));
-        endpoints.forEach(endpoint -> commands.add(line(endpoint, "--command-timeout=10m defrag")));
-        commands.add(line(first, "alarm disarm"));
+        commands.addAll(defragmenting());
+        if (health.alarms().stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE)) {
+            commands.add(line(first, "alarm disarm"));
+        }
         return commands;
+    }
+
+    /// Returns only the commands that shrink the files.
+    public List<String> defragmenting() {
+        return endpoints(seen, health).stream()
+                .map(endpoint -> line(endpoint, "--command-timeout=10m defrag"))
+                .toList();
     }
 
     private String line(Url endpoint, String words) {
         var old = health.versions().stream().anyMatch(version -> !version.isAtLeast(3, 4, 0));
-        return "`" + (old ? "ETCDCTL_API=3 " : "") + "etcdctl --endpoints=" + endpoint + credentials(endpoint) + " "
-                + words + "`";
+        return (old ? "ETCDCTL_API=3 " : "") + "etcdctl --endpoints=" + endpoint + credentials(endpoint) + " " + words;
     }
 
     /// Returns the TLS flags of the member on the host where the command is typed; a client may need different ones.

@@ -7,9 +7,11 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// One cluster's etcd API. Every call goes to exactly one endpoint, on a client of its own, with a deadline;
 /// nothing is retried underneath.
@@ -41,6 +43,12 @@ public interface EtcdPort {
     /// endpoint does not say. Changes nothing, and returns within the deadline.
     default Optional<String> mayAdminister(Url endpoint, Duration deadline) {
         return Optional.empty();
+    }
+
+    /// Reads these parts of what only a diagnosis needs. Changes nothing, never throws because of the endpoint, and
+    /// returns within the deadline, without the parts that took longer.
+    default Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return Vitals.NONE;
     }
 
     /// Makes the call once. An error that does not prove that nothing happened is Unknown.

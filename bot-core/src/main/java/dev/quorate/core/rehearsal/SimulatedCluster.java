@@ -19,6 +19,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -268,6 +270,12 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     public synchronized DataHash hash(Url endpoint, long revision, Duration deadline) {
         settle();
         return etcd.hash(endpoint, revision, deadline);
+    }
+
+    @Override
+    public synchronized Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        settle();
+        return SimulatedVitals.at(endpoint, parts, world, changeLog.now());
     }
 
     @Override

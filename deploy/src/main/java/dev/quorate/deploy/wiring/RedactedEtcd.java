@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
@@ -14,6 +15,7 @@ import dev.quorate.core.redaction.Redaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Redacts etcd's own messages, because they go on cards and into the record, and an error may quote the request.
 /// Member names, IDs and URLs stay unchanged, because plans are built from them.
@@ -51,6 +53,11 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
     @Override
     public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
         return etcd.mayAdminister(endpoint, deadline).map(redaction::line);
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return etcd.vitals(endpoint, parts, deadline);
     }
 
     @Override

@@ -1,0 +1,93 @@
+package dev.quorate.etcd;
+
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Url;
+import io.grpc.Deadline;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import javax.net.ssl.SSLSocket;
+
+/// Finds out what is at a port, below etcd's API. It sends no password, and asks for nothing but `/version`.
+record PortProbe(Url url, Deadline deadline) {
+    /// The kernel takes a connection however busy etcd is, so waiting longer would only wait for a dead host.
+    private static final long CONNECT_MILLIS = 400;
+
+    private static final int LONGEST_ANSWER = 2048;
+
+    private interface Talk {
+        Contact over(Socket socket) throws IOException;
+    }
+
+    Contact connection() {
+        return connected(_ -> new Contact.Open());
+    }
+
+    /// Tries TLS whatever the URL says, and then plain HTTP.
+    Contact handshake(OwnCertificates own) {
+        var contact = connected(socket -> tls(socket, own));
+        return contact instanceof Contact.Open
+                        && !deadline.isExpired()
+                        && connected(this::plain) instanceof Contact.Plain plain
+                ? plain
+                : contact;
+    }
+
+    private Contact connected(Talk talk) {
+        var address = new InetSocketAddress(url.host(), url.port());
+        if (address.isUnresolved()) {
+            return new Contact.Unresolved(url.host());
+        }
+        var isOpen = false;
+        try (var socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(address, (int) Math.min(CONNECT_MILLIS, millisLeft()));
+            isOpen = true;
+            socket.setSoTimeout(millisLeft());
+            return talk.over(socket);
+        } catch (ConnectException _) {
+            return new Contact.Refused();
+        } catch (IOException _) {
+            return isOpen ? new Contact.Open() : new Contact.Unreachable();
+        }
+    }
+
+    private Contact tls(Socket socket, OwnCertificates own) throws IOException {
+        var notes = new HandshakeNotes(own);
+        var refusesUs = false;
+        try (var secured =
+                (SSLSocket) notes.context().getSocketFactory().createSocket(socket, url.host(), url.port(), true)) {
+            secured.startHandshake();
+            // With TLS 1.3 the verdict on our certificate comes after the handshake, in the place of an answer.
+            askVersion(secured);
+            secured.setSoTimeout(millisLeft());
+            var _ = secured.getInputStream().read();
+        } catch (SocketTimeoutException | GeneralSecurityException _) {
+            // What was shown until now still counts.
+        } catch (IOException _) {
+            refusesUs = notes.wasAskedForOurs();
+        }
+        var shown = notes.shown();
+        return shown.isPresent()
+                ? new Contact.Tls(url.host(), shown.get(), notes.authorities(), refusesUs)
+                : new Contact.Open();
+    }
+
+    private Contact plain(Socket socket) throws IOException {
+        askVersion(socket);
+        var answer = new String(socket.getInputStream().readNBytes(LONGEST_ANSWER), StandardCharsets.ISO_8859_1);
+        return answer.contains("\"etcdserver\"") ? new Contact.Plain() : new Contact.Open();
+    }
+
+    private static void askVersion(Socket socket) throws IOException {
+        socket.getOutputStream().write("GET /version HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private int millisLeft() {
+        return Math.clamp(Waits.left(deadline).toMillis(), 1, Integer.MAX_VALUE);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.quorate.etcd;
+
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.Clock;
+import io.grpc.Deadline;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+
+/// Reads the parts of an endpoint's vitals side by side, each over a connection of its own.
+record VitalsCall(EtcdAccess access, Trust trust, RootCheck rootCheck, CallThreads calling, Clock clock) {
+
+    Vitals at(Url endpoint, Set<Vitals.Part> parts, Duration within) {
+        var deadline = Waits.deadline(within);
+        var metrics = begin(parts.contains(Vitals.Part.METRICS), () -> metrics(endpoint, within));
+        var denial = begin(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.denial(endpoint, within));
+        var own = OwnCertificates.read(access);
+        var shakes = parts.contains(Vitals.Part.HANDSHAKE);
+        var port = begin(shakes || parts.contains(Vitals.Part.CONNECTION), () -> {
+            // It ends a little earlier, to hand over what it has seen until then.
+            var probe = new PortProbe(endpoint, Waits.before(deadline, within.dividedBy(10)));
+            return Optional.of(shakes ? probe.handshake(own) : probe.connection());
+        });
+        return new Vitals(
+                own.credentials(),
+                result(port, deadline).orElseGet(Contact.Untried::new),
+                result(denial, deadline),
+                result(metrics, deadline).stream().toList());
+    }
+
+    /// etcd asks for no login here.
+    private Optional<Metrics> metrics(Url endpoint, Duration within) throws InterruptedException {
+        try (var http = HttpConnection.to(endpoint, trust, Optional.empty(), calling.threads(), within)) {
+            var text = http.getLong("/metrics").body();
+            return Metrics.parse(clock.now(), text);
+        } catch (IOException | Trust.Unusable _) {
+            return Optional.empty();
+        }
+    }
+
+    private <T> Future<Optional<T>> begin(boolean wanted, Callable<Optional<T>> part) {
+        return calling.threads().submit(() -> wanted ? part.call() : Optional.<T>empty());
+    }
+
+    private static <T> Optional<T> result(Future<Optional<T>> part, Deadline deadline) {
+        try {
+            return Waits.answer(part, deadline);
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
+        } finally {
+            part.cancel(true);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package dev.quorate.core.cluster;
+
+import java.io.ByteArrayInputStream;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The certificates of one file or one handshake: a leaf and what links it to its authority, or a bundle of
+/// authorities. Apart from the signatures, its methods tell of the first.
+public record CertificateChain(List<X509Certificate> all) {
+    private static final int DNS_NAME = 2;
+    private static final int IP_ADDRESS = 7;
+    private static final String FOR_ANYTHING = "2.5.29.37.0";
+    private static final String FOR_SERVERS = "1.3.6.1.5.5.7.3.1";
+    private static final String FOR_CLIENTS = "1.3.6.1.5.5.7.3.2";
+    private static final Pattern BLOCK =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]++-----END CERTIFICATE-----");
+
+    public CertificateChain {
+        all = List.copyOf(all);
+        if (all.isEmpty()) {
+            throw new IllegalArgumentException("a chain has a certificate");
+        }
+    }
+
+    /// Reads the certificates in a PEM text and skips the rest, such as a key. Empty if there is none or one is broken.
+    public static Optional<CertificateChain> parse(String pem) {
+        try {
+            var factory = CertificateFactory.getInstance("X.509");
+            var found = new ArrayList<X509Certificate>();
+            for (var block = BLOCK.matcher(pem); block.find(); ) {
+                found.add((X509Certificate) factory.generateCertificate(
+                        new ByteArrayInputStream(block.group().getBytes(StandardCharsets.US_ASCII))));
+            }
+            return found.isEmpty() ? Optional.empty() : Optional.of(new CertificateChain(found));
+        } catch (CertificateException _) {
+            return Optional.empty();
+        }
+    }
+
+    public X509Certificate leaf() {
+        return all.getFirst();
+    }
+
+    public Instant from() {
+        return leaf().getNotBefore().toInstant();
+    }
+
+    public Instant until() {
+        return leaf().getNotAfter().toInstant();
+    }
+
+    public String subject() {
+        return leaf().getSubjectX500Principal().getName();
+    }
+
+    public String issuer() {
+        return leaf().getIssuerX500Principal().getName();
+    }
+
+    /// Returns each certificate as a chain of its own.
+    public List<CertificateChain> each() {
+        return all.stream().map(one -> new CertificateChain(List.of(one))).toList();
+    }
+
+    /// Whether signatures lead from the leaf to one of these authorities. Dates do not count here.
+    public boolean isSignedBy(CertificateChain authorities) {
+        for (var at = 0; at < all.size(); at++) {
+            var link = all.get(at);
+            if (authorities.all.stream().anyMatch(one -> one.equals(link) || signs(one, link))) {
+                return true;
+            }
+            if (at + 1 < all.size() && !signs(all.get(at + 1), link)) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private static boolean signs(X509Certificate authority, X509Certificate signed) {
+        try {
+            signed.verify(authority.getPublicKey());
+            return authority.getSubjectX500Principal().equals(signed.getIssuerX500Principal());
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    /// The host names and addresses that it is for; none where it only has a common name.
+    public List<String> names() {
+        return Stream.concat(names(DNS_NAME), names(IP_ADDRESS)).toList();
+    }
+
+    public boolean isFor(String host) {
+        var address = literal(host);
+        return address.isPresent()
+                ? names(IP_ADDRESS).anyMatch(name -> literal(name).equals(address))
+                : names(DNS_NAME).anyMatch(name -> covers(name, host));
+    }
+
+    private static boolean covers(String name, String host) {
+        var dot = host.indexOf('.');
+        return name.equalsIgnoreCase(host) || (dot > 0 && name.equalsIgnoreCase("*" + host.substring(dot)));
+    }
+
+    private static Optional<InetAddress> literal(String host) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(host));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Stream<String> names(int kind) {
+        try {
+            return Stream.ofNullable(leaf().getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(name -> name.getFirst().equals(kind))
+                    .map(name -> String.valueOf(name.get(1)));
+        } catch (CertificateParsingException _) {
+            return Stream.empty();
+        }
+    }
+
+    public boolean servesClient() {
+        return allows(FOR_CLIENTS);
+    }
+
+    public boolean servesServer() {
+        return allows(FOR_SERVERS);
+    }
+
+    /// A certificate that lists no usage allows all.
+    private boolean allows(String usage) {
+        try {
+            var listed = leaf().getExtendedKeyUsage();
+            return listed == null || listed.contains(usage) || listed.contains(FOR_ANYTHING);
+        } catch (CertificateParsingException _) {
+            return true;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return subject() + " by " + issuer() + " for " + names() + ", " + from() + " to " + until();
+    }
+}

@@ -1,0 +1,35 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+
+/// What a bare connection to a port shows, before etcd's API is used.
+public sealed interface Contact {
+
+    record Untried() implements Contact {}
+
+    /// The bot's resolver has no address for this name.
+    record Unresolved(String name) implements Contact {}
+
+    /// Nothing listens there, or a firewall rejects.
+    record Refused() implements Contact {}
+
+    /// There is no route, or packets are dropped.
+    record Unreachable() implements Contact {}
+
+    /// The port takes connections. Nothing more is known.
+    record Open() implements Contact {}
+
+    /// etcd answers there without TLS.
+    record Plain() implements Contact {}
+
+    /// The port speaks TLS.
+    ///
+    /// - `dialed`: the name or address that the certificate has to be for
+    /// - `authorities`: the subjects of those whose client certificates the running process takes, if it said so
+    /// - `refusesUs`: whether the bot trusted the member, and the member then ended the connection
+    record Tls(String dialed, CertificateChain shown, List<String> authorities, boolean refusesUs) implements Contact {
+        public Tls {
+            authorities = List.copyOf(authorities);
+        }
+    }
+}

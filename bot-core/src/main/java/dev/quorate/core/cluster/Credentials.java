@@ -1,0 +1,20 @@
+package dev.quorate.core.cluster;
+
+import java.util.Optional;
+
+/// What the bot is configured to show to a cluster, as far as it is no secret.
+public record Credentials(Optional<Pem> authority, Optional<Identity> identity, Optional<String> user) {
+
+    public static final Credentials NONE = new Credentials(Optional.empty(), Optional.empty(), Optional.empty());
+
+    /// A file on the bot's machine. `content` is empty if it cannot be read or holds no certificate.
+    public record Pem(String path, Optional<CertificateChain> content) {}
+
+    public record Identity(Pem certificate, String keyPath, Key key) {}
+
+    public enum Key {
+        FITS,
+        UNUSABLE,
+        OF_ANOTHER_CERTIFICATE
+    }
+}

@@ -1,0 +1,38 @@
+package dev.quorate.core.cluster;
+
+/// The metrics of etcd that a diagnosis reads. These names hold from 3.4.23 to 3.7.
+public enum Metric {
+    WAL_FSYNC("etcd_disk_wal_fsync_duration_seconds"),
+    BACKEND_COMMIT("etcd_disk_backend_commit_duration_seconds"),
+    DEFRAGMENTING("etcd_disk_defrag_inflight"),
+    ROUND_TRIP("etcd_network_peer_round_trip_time_seconds"),
+    SEND_FAILURES("etcd_network_peer_sent_failures_total"),
+    ACTIVE_PEERS("etcd_network_active_peers"),
+    LATE_HEARTBEATS("etcd_server_heartbeat_send_failures_total"),
+    LEADER_CHANGES("etcd_server_leader_changes_seen_total"),
+    COMMITTED("etcd_server_proposals_committed_total"),
+    APPLIED("etcd_server_proposals_applied_total"),
+    QUOTA("etcd_server_quota_backend_bytes"),
+    KEYS("etcd_debugging_mvcc_keys_total"),
+    REVISION("etcd_debugging_mvcc_current_revision"),
+    COMPACTED("etcd_debugging_mvcc_compact_revision"),
+    WATCHERS("etcd_debugging_mvcc_watcher_total"),
+    SLOW_WATCHERS("etcd_debugging_mvcc_slow_watcher_total"),
+    PENDING_EVENTS("etcd_debugging_mvcc_pending_events_total"),
+    LEASES_GRANTED("etcd_debugging_lease_granted_total"),
+    LEASES_REVOKED("etcd_debugging_lease_revoked_total"),
+    OPEN_FILES("process_open_fds"),
+    MOST_FILES("process_max_fds"),
+    STARTED("process_start_time_seconds");
+
+    private final String word;
+
+    Metric(String word) {
+        this.word = word;
+    }
+
+    /// The name in etcd's `/metrics`.
+    public String word() {
+        return word;
+    }
+}

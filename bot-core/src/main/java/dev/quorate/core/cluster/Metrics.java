@@ -1,0 +1,104 @@
+package dev.quorate.core.cluster;
+
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// One sample of a member's `/metrics`, reduced to each [Metric].
+public record Metrics(Instant at, Map<Series, Double> values) {
+    private static final int MOST_SERIES = 2000;
+    private static final int LONGEST_LINE = 300;
+    private static final Pattern LINE =
+            Pattern.compile("([a-z_]+?)(_bucket)?(\\{[^}]*+})? (-?\\d++(?:\\.\\d++)?(?:e[+-]\\d\\d?)?)(?: \\d++)?");
+    private static final Pattern PEER = Pattern.compile("(?:To|Remote)=\"([0-9a-f]{1,16})\"");
+    private static final Pattern BOUND = Pattern.compile("le=\"(\\d++(?:\\.\\d++)?)\"");
+    private static final Map<String, Metric> BY_NAME =
+            Arrays.stream(Metric.values()).collect(Collectors.toUnmodifiableMap(Metric::word, metric -> metric));
+
+    /// `peer` is NOBODY unless the metric is kept for each peer. `upTo` is the upper bound of a histogram's bucket in
+    /// seconds, and infinite for all else.
+    public record Series(Metric metric, MemberId peer, double upTo) {}
+
+    public Metrics {
+        values = Map.copyOf(values);
+    }
+
+    /// Reads Prometheus' text format. Empty if the text does not come from an etcd server.
+    public static Optional<Metrics> parse(Instant at, String text) {
+        var values = new HashMap<Series, Double>();
+        text.lines()
+                .filter(line -> line.length() <= LONGEST_LINE && (line.startsWith("etcd_") || line.startsWith("proc")))
+                .map(LINE::matcher)
+                .filter(line -> line.matches() && BY_NAME.containsKey(line.group(1)))
+                .limit(MOST_SERIES)
+                .forEach(line -> values.put(series(line), Double.parseDouble(line.group(4))));
+        return Optional.of(new Metrics(at, values))
+                .filter(read -> read.of(Metric.COMMITTED).isPresent());
+    }
+
+    private static Series series(MatchResult line) {
+        var labels = Objects.requireNonNullElse(line.group(3), "");
+        return new Series(
+                Objects.requireNonNull(BY_NAME.get(line.group(1))),
+                label(PEER, labels).flatMap(MemberId::parse).orElse(MemberId.NOBODY),
+                label(BOUND, labels).map(Double::parseDouble).orElse(Double.POSITIVE_INFINITY));
+    }
+
+    private static Optional<String> label(Pattern label, String labels) {
+        return label.matcher(labels).results().findFirst().map(found -> found.group(1));
+    }
+
+    public Optional<Long> of(Metric metric) {
+        return of(metric, MemberId.NOBODY);
+    }
+
+    public Optional<Long> of(Metric metric, MemberId peer) {
+        return Optional.ofNullable(values.get(new Series(metric, peer, Double.POSITIVE_INFINITY)))
+                .map(Math::round);
+    }
+
+    public Optional<Instant> started() {
+        return of(Metric.STARTED).map(Instant::ofEpochSecond);
+    }
+
+    public Histogram timesOf(Metric metric) {
+        return timesOf(metric, MemberId.NOBODY);
+    }
+
+    public Histogram timesOf(Metric metric, MemberId peer) {
+        var buckets = new TreeMap<Double, Long>();
+        values.forEach((series, count) -> {
+            if (series.metric() == metric && series.peer().equals(peer)) {
+                buckets.put(series.upTo(), Math.round(count));
+            }
+        });
+        return new Histogram(buckets);
+    }
+
+    Metrics minus(Metrics earlier) {
+        var gained = new HashMap<Series, Double>();
+        values.forEach((series, value) -> gained.put(series, value - earlier.values.getOrDefault(series, 0.0)));
+        return new Metrics(at, gained);
+    }
+
+    /// Leaves the buckets out.
+    @Override
+    public String toString() {
+        return values.entrySet().stream()
+                .filter(entry -> Double.isInfinite(entry.getKey().upTo()))
+                .map(entry -> entry.getKey().metric().word()
+                        + (entry.getKey().peer().isNobody()
+                                ? ""
+                                : "/" + entry.getKey().peer())
+                        + "=" + Math.round(entry.getValue()))
+                .sorted()
+                .collect(Collectors.joining(" ", at + " ", ""));
+    }
+}

@@ -1,0 +1,32 @@
+package dev.quorate.core.cluster;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Where a member's settings serve `/metrics`, apart from its client port.
+public record MetricsUrls(List<Url> urls) {
+    private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::");
+
+    public MetricsUrls {
+        urls = List.copyOf(urls);
+    }
+
+    public static MetricsUrls of(HostView.UnitFacts unit) {
+        return new MetricsUrls(Stream.of("ETCD_LISTEN_METRICS_URLS", "ETCD_LISTEN_CLIENT_HTTP_URLS")
+                .flatMap(name -> unit.setting(name).stream())
+                .flatMap(list -> Arrays.stream(list.split(",", -1)))
+                .flatMap(url -> Url.parse(url.strip()).stream())
+                .toList());
+    }
+
+    /// Returns the first that listens at this host's address, if any does. No other host is ever dialed.
+    public List<Url> reachedAt(String host) {
+        return urls.stream()
+                .filter(url -> url.host().equals(host) || EVERYWHERE.contains(url.host()))
+                .map(url -> new Url(url.scheme(), host, url.port()))
+                .limit(1)
+                .toList();
+    }
+}

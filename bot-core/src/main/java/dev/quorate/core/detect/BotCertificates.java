@@ -1,0 +1,240 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The bot's own certificate, key and CA file.
+final class BotCertificates implements Detector {
+    private static final String SYMPTOM = "The bot fails in the TLS handshake with every member.";
+    private static final String RENEW = "Put a new client certificate into that file. The bot needs no restart.";
+
+    static final Code UNUSABLE = new Code(
+            "bot-certificate-unusable",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "One of the bot's TLS files cannot be read, or its key belongs to another certificate.",
+            "Put the right file there.");
+    static final Code EXPIRED = new Code(
+            "bot-certificate-expired",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "The bot's client certificate has expired.",
+            RENEW);
+    static final Code EARLY = new Code(
+            "bot-certificate-not-yet-valid",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "The bot's client certificate is not valid yet.",
+            "Correct the clock that is wrong.");
+    static final Code REFUSED = new Code(
+            "bot-certificate-refused",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "The bot has no client certificate, one from another authority, or one that is not for clients.",
+            RENEW);
+    static final Code AUTHORITY = new Code(
+            "bot-ca-does-not-fit",
+            Layer.BOT,
+            Severity.CRITICAL,
+            SYMPTOM,
+            "The bot's CA file has not signed the members' certificates.",
+            "Give the bot the cluster's CA file, if the cluster's authority was really changed.");
+
+    private static final Subject BOT = new Subject.Bot();
+    private static final String OWN_TROUBLE = "This is my own trouble. It says nothing about the cluster.";
+
+    @Override
+    public List<Code> codes() {
+        return List.of(UNUSABLE, EXPIRED, EARLY, REFUSED, AUTHORITY);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var members = Patient.all(seen).stream()
+                .filter(member -> member.view().endpoint().scheme().equals("https"))
+                .toList();
+        var own = credentials(seen);
+        // If a member takes the bot as it is, the trouble of the others is theirs.
+        if (members.isEmpty() || members.stream().anyMatch(Patient::answers)) {
+            return List.of();
+        }
+        var identity = unusable(own).or(() -> dates(own, seen)).or(() -> refused(own, members));
+        return Stream.concat(identity.stream(), authority(own, members).stream())
+                .map(finding -> finding.meaning(OWN_TROUBLE))
+                .toList();
+    }
+
+    static Credentials credentials(ClusterState seen) {
+        return Patient.all(seen).stream()
+                .map(member -> member.vitals().credentials())
+                .filter(found -> !found.equals(Credentials.NONE))
+                .findFirst()
+                .orElse(Credentials.NONE);
+    }
+
+    private static Optional<Finding> unusable(Credentials own) {
+        var unread = Stream.concat(
+                        own.authority().stream(), own.identity().map(Credentials.Identity::certificate).stream())
+                .filter(file -> file.content().isEmpty())
+                .findFirst()
+                .map(file -> UNUSABLE.at(BOT, "I cannot read a certificate from my file " + file.path() + ".")
+                        .curedBy(readable(file.path())));
+        return unread.or(() -> own.identity().flatMap(identity -> switch (identity.key()) {
+            case FITS -> Optional.empty();
+            case UNUSABLE ->
+                Optional.of(UNUSABLE.at(BOT, "I cannot read a key for my certificate from " + identity.keyPath() + ".")
+                        .curedBy(readable(identity.keyPath())));
+            case OF_ANOTHER_CERTIFICATE ->
+                Optional.of(UNUSABLE.at(
+                                BOT,
+                                "My key " + identity.keyPath() + " does not belong to my certificate "
+                                        + identity.certificate().path() + ".")
+                        .curedBy(new Cure.ByHand("Copy both files of one pair to my machine. I need no restart.")));
+        }));
+    }
+
+    private static Cure readable(String path) {
+        return new Cure.ByHand(
+                "On my machine, see that the file is there, is PEM without a passphrase, and that my user may read it.",
+                "namei -l " + Figures.shell(path));
+    }
+
+    private static Optional<Finding> dates(Credentials own, ClusterState seen) {
+        return own.identity()
+                .flatMap(identity -> identity.certificate().content().flatMap(chain -> {
+                    var name = "My own certificate " + identity.certificate().path();
+                    if (chain.until().isBefore(seen.at())) {
+                        return Optional.of(EXPIRED.at(BOT, name + " expired on " + Utc.day(chain.until()) + ".")
+                                .curedBy(renewal(identity, seen)));
+                    }
+                    return chain.from().isAfter(seen.at())
+                            ? Optional.of(EARLY.at(BOT, name + " is not valid before " + Utc.day(chain.from()) + ".")
+                                    .shownBy(Clue.read(seen.at(), "My clock says " + Utc.day(seen.at()) + "."))
+                                    .curedBy(new Cure.ByHand(
+                                            "Check the clocks of my machine and of the one that signed it. If mine is"
+                                                    + " right, have the certificate signed again.",
+                                            "timedatectl")))
+                            : Optional.empty();
+                }));
+    }
+
+    private static Optional<Finding> refused(Credentials own, List<Patient> members) {
+        var handshakes = handshakes(members);
+        if (handshakes.isEmpty() || !handshakes.stream().allMatch(Contact.Tls::refusesUs)) {
+            return Optional.empty();
+        }
+        var seen = members.getFirst().seen();
+        var wanted = handshakes.getFirst().authorities();
+        var asks = Clue.read(
+                seen.at(),
+                handshakes.getFirst().dialed() + " asks for a client certificate"
+                        + (wanted.isEmpty() ? "." : " from " + Figures.foreign(String.join(" or ", wanted)) + "."));
+        if (own.identity().isEmpty()) {
+            return Optional.of(REFUSED.at(BOT, "etcd asks for a client certificate, and my configuration has none.")
+                    .shownBy(asks)
+                    .curedBy(new Cure.ByHand(
+                            "Add tls.cert and tls.key to this cluster in my configuration, and restart me.")));
+        }
+        var identity = own.identity().get();
+        return identity.certificate()
+                .content()
+                .map(chain -> REFUSED.at(
+                                BOT,
+                                "etcd refuses my own certificate "
+                                        + identity.certificate().path() + ". " + why(chain, wanted, own))
+                        .shownBy(asks)
+                        .curedBy(renewal(identity, seen)));
+    }
+
+    private static String why(CertificateChain chain, List<String> wanted, Credentials own) {
+        if (!chain.servesClient()) {
+            return "It lacks the usage clientAuth.";
+        }
+        var named = wanted.isEmpty() || chain.each().stream().anyMatch(link -> wanted.contains(link.issuer()));
+        var namesake = own.authority()
+                .flatMap(Credentials.Pem::content)
+                .filter(ca ->
+                        wanted.contains(ca.subject()) && ca.subject().equals(chain.issuer()) && !chain.isSignedBy(ca))
+                .isPresent();
+        if (!named || namesake) {
+            return "It is from another authority, " + (namesake ? "also named " : "") + Figures.foreign(chain.issuer())
+                    + ".";
+        }
+        return "It may be revoked or have a name that is not allowed, or etcd has not restarted since its CA was"
+                + " changed. etcd's log gives the reason after \"rejected connection\".";
+    }
+
+    private static Optional<Finding> authority(Credentials own, List<Patient> members) {
+        var handshakes = handshakes(members);
+        return own.authority()
+                .flatMap(file -> file.content()
+                        .filter(ca -> !handshakes.isEmpty()
+                                && handshakes.stream()
+                                        .noneMatch(tls -> tls.shown().isSignedBy(ca)))
+                        .map(ca -> AUTHORITY
+                                .at(
+                                        BOT,
+                                        "My CA file " + file.path()
+                                                + " has not signed the certificates that the members show.")
+                                .shownBy(Clue.read(
+                                        members.getFirst().seen().at(),
+                                        handshakes.getFirst().dialed() + " shows one from "
+                                                + Figures.foreign(handshakes
+                                                        .getFirst()
+                                                        .shown()
+                                                        .issuer()) + ". My file holds "
+                                                + Figures.foreign(ca.subject()) + " of " + Utc.day(ca.from()) + "."))
+                                .curedBy(new Cure.ByHand("Check that my endpoints are this cluster's. Then copy "
+                                        + members.stream()
+                                                .flatMap(member -> member
+                                                        .unit()
+                                                        .flatMap(unit -> unit.onHost("ETCD_TRUSTED_CA_FILE"))
+                                                        .map(path -> path + " of " + member.host())
+                                                        .stream())
+                                                .findFirst()
+                                                .orElse("the cluster's CA certificate")
+                                        + " to " + file.path() + " on my machine. I need no restart."))));
+    }
+
+    private static List<Contact.Tls> handshakes(List<Patient> members) {
+        return members.stream()
+                .flatMap(member ->
+                        member.vitals().clientPort() instanceof Contact.Tls tls ? Stream.of(tls) : Stream.empty())
+                .toList();
+    }
+
+    static Cure renewal(Credentials.Identity identity, ClusterState seen) {
+        var files = identity.certificate().path() + " and " + identity.keyPath() + " on my machine. I need no restart.";
+        return Patient.all(seen).stream()
+                .filter(member ->
+                        member.unit().filter(HostView.UnitFacts::isPod).isPresent())
+                .findFirst()
+                .<Cure>map(member -> new Cure.ByHand(
+                        "Have etcd's CA sign a new client certificate for me. If I use a copy of kubeadm's, renew that"
+                                + " on "
+                                + member.host()
+                                + ", and copy /etc/kubernetes/pki/etcd/healthcheck-client.crt and .key to " + files,
+                        "kubeadm certs renew etcd-healthcheck-client"))
+                .orElseGet(() -> new Cure.ByHand(
+                        "Have etcd's CA sign a new client certificate, and put it and its key into " + files));
+    }
+}

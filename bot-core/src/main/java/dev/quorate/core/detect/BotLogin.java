@@ -1,0 +1,88 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// etcd answers, and turns the bot away.
+final class BotLogin implements Detector {
+    static final Code PASSWORD = new Code(
+            "bot-login-refused",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "The bot gets `permission denied` from members that run.",
+            "Authentication is on, and the bot has no user, a wrong password, or a token that etcd does not take.",
+            "Correct `auth` in the bot's configuration.");
+    static final Code ROLE = new Code(
+            "bot-lacks-role",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "The bot gets `permission denied` from members that run.",
+            "The bot's user does not have the role `root`.",
+            "Grant the role.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(PASSWORD, ROLE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return Patient.all(seen).stream()
+                .flatMap(member -> member.vitals().denial().map(denial -> finding(denial, member)).stream())
+                .limit(1)
+                .toList();
+    }
+
+    private static Finding finding(Vitals.Denial denial, Patient member) {
+        var credentials = member.vitals().credentials();
+        var user = Figures.foreign(
+                credentials.user().or(() -> commonName(credentials)).orElse(""));
+        var bot = new Subject.Bot();
+        var found = switch (denial) {
+            case NO_USER ->
+                PASSWORD.at(bot, "etcd asks for a login, and my configuration has none.")
+                        .curedBy(new Cure.ByHand("Add auth.username and auth.password-file to this cluster in my"
+                                + " configuration, and restart me. The user needs the role root."));
+            case WRONG_PASSWORD ->
+                PASSWORD.at(bot, "etcd refuses my password for the user " + user + ".")
+                        .curedBy(new Cure.ByHand("Check that this user exists, and put its password into the file that"
+                                + " auth.password-file names in my configuration. I read it at each login."));
+            case TOKEN_REFUSED ->
+                PASSWORD.at(bot, "etcd takes my password, and then refuses the token that it gave me.")
+                        .curedBy(new Cure.ByHand("Check that all members have the same --auth-token, and that their"
+                                + " clocks are right."));
+            case NOT_ROOT ->
+                ROLE.at(bot, "My user " + user + " does not have etcd's role root.")
+                        .curedBy(new Cure.ByHand(
+                                "Grant it as etcd's root, with the endpoint and certificates that you always use.",
+                                "etcdctl --user=root user grant-role " + Figures.shell(user) + " root"));
+        };
+        return found.shownBy(
+                        Clue.read(member.view().evidence().at(), member.view().endpoint() + " denies me access."))
+                .meaning("This is my own trouble. The cluster may be well.");
+    }
+
+    /// Without a login, etcd takes the common name of the certificate for the user.
+    private static Optional<String> commonName(Credentials credentials) {
+        return credentials
+                .identity()
+                .flatMap(identity -> identity.certificate().content())
+                .flatMap(chain -> Pattern.compile("(?:^|,)CN=([^,]+)")
+                        .matcher(chain.subject())
+                        .results()
+                        .findFirst())
+                .map(found -> found.group(1));
+    }
+}

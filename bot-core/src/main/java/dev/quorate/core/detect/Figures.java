@@ -1,0 +1,46 @@
+package dev.quorate.core.detect;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/// Numbers, lists and foreign names as they stand in a finding.
+final class Figures {
+    private static final int LONGEST_NAME = 80;
+
+    private Figures() {}
+
+    static String bytes(long bytes) {
+        if (bytes >= 1L << 30) {
+            return String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30));
+        }
+        return bytes >= 1L << 20 ? Math.round(bytes / (double) (1L << 20)) + " MiB" : (bytes >> 10) + " KiB";
+    }
+
+    static String count(long count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
+
+    static String time(Duration time) {
+        return time.toMillis() < 1000 ? time.toMillis() + " ms" : time.toSeconds() + " s";
+    }
+
+    /// `a, b and c`
+    static String list(List<?> items) {
+        var words = items.stream().map(Object::toString).toList();
+        return words.size() < 2
+                ? String.join("", words)
+                : String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
+    }
+
+    /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in our sentence.
+    static String foreign(String name) {
+        var plain = name.replaceAll("[^\\w ./:=,*-]", "?");
+        return plain.length() > LONGEST_NAME ? plain.substring(0, LONGEST_NAME) + "..." : plain;
+    }
+
+    /// Returns a path as one word of a shell command.
+    static String shell(String path) {
+        return path.matches("[\\w./:@+-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+    }
+}

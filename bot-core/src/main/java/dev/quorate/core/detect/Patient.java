@@ -1,0 +1,148 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.finding.Clue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/// One endpoint, with all that a look knows of the member behind it.
+record Patient(ClusterState seen, EndpointView view) {
+    /// A line of the log that is older tells nothing about now.
+    static final Duration LATELY = Duration.ofMinutes(5);
+
+    static List<Patient> all(ClusterState seen) {
+        return seen.endpoints().stream().map(view -> new Patient(seen, view)).toList();
+    }
+
+    Address host() {
+        return view.endpoint().address();
+    }
+
+    List<Patient> others() {
+        return all(seen).stream().filter(other -> !other.view.equals(view)).toList();
+    }
+
+    Vitals vitals() {
+        return seen.exam().of(view.endpoint()).orElse(Vitals.NONE);
+    }
+
+    Optional<HostView.UnitFacts> unit() {
+        return seen.unit(host());
+    }
+
+    Optional<EndpointView.Status> status() {
+        return view instanceof EndpointView.Answered answered ? Optional.of(answered.status()) : Optional.empty();
+    }
+
+    Optional<MemberId> id() {
+        return status().map(EndpointView.Status::memberId)
+                .or(() -> seen.health() instanceof ClusterHealth.Clear clear
+                        ? clear.members().stream()
+                                .filter(member -> member.isAt(host()))
+                                .map(Member::id)
+                                .findFirst()
+                        : Optional.empty());
+    }
+
+    boolean answers() {
+        return view instanceof EndpointView.Answered;
+    }
+
+    /// Whether it has just read through the quorum.
+    boolean serves() {
+        return view instanceof EndpointView.Answered answered && answered.reading() instanceof EndpointView.Current;
+    }
+
+    boolean isSilent(EndpointView.Silence kind) {
+        return view instanceof EndpointView.Silent silent && silent.kind() == kind;
+    }
+
+    /// Whether its process lives, though it may be too slow to answer.
+    boolean runs() {
+        return answers()
+                || vitals().latest().isPresent()
+                || unit().filter(HostView.UnitFacts::running).isPresent();
+    }
+
+    boolean leads() {
+        return seen.health() instanceof ClusterHealth.Clear clear && id().equals(Optional.of(clear.leader()));
+    }
+
+    Optional<Long> now(Metric metric) {
+        return vitals().latest().flatMap(sample -> sample.of(metric));
+    }
+
+    /// Returns what a counter has gained between the two samples.
+    long gained(Metric metric) {
+        return vitals().gained().flatMap(gain -> gain.of(metric)).orElse(0L);
+    }
+
+    /// Whether this holds in every sample, and there are two. One alone may have caught a moment.
+    boolean twice(Predicate<Metrics> test) {
+        return vitals().samples().size() > 1 && vitals().samples().stream().allMatch(test);
+    }
+
+    /// The time between the two samples, as people read it.
+    String window() {
+        var samples = vitals().samples();
+        return Figures.time(
+                Duration.between(samples.getFirst().at(), samples.getLast().at()));
+    }
+
+    /// A figure from its last sample.
+    Clue measured(String text) {
+        return Clue.read(vitals().latest().map(Metrics::at).orElse(seen.at()), text);
+    }
+
+    /// Returns the recent lines of its log in which the pattern is found, the oldest first.
+    List<LogLine> logged(Pattern pattern) {
+        return logged(pattern, LATELY);
+    }
+
+    List<LogLine> logged(Pattern pattern, Duration within) {
+        var since = hostTime().minus(within);
+        return seen.exam().log(host()).stream()
+                .filter(line ->
+                        line.at().isAfter(since) && pattern.matcher(line.text()).find())
+                .toList();
+    }
+
+    /// The time of the look by the host's own clock, which dates its log and judges certificates.
+    Instant hostTime() {
+        return seen.at().plus(seen.facts(host()).map(HostView.Facts::skew).orElse(Duration.ZERO));
+    }
+
+    /// Names a setting, and where this member has its settings: `--quota-backend-bytes in /etc/...`.
+    String setting(String flag) {
+        var variable = "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+        return unit().map(unit -> {
+                    if (unit.configFile().isPresent()) {
+                        return flag + " in " + unit.configFile().get().path();
+                    }
+                    if (unit.isPod()) {
+                        return "--" + flag + " in " + Container.MANIFEST;
+                    }
+                    return unit.environmentFiles().isEmpty() || unit.container().isPresent()
+                            ? "--" + flag + " in " + unit.name()
+                            : "--" + flag + " (" + variable + " in "
+                                    + unit.environmentFiles().getLast() + ")";
+                })
+                .orElse("--" + flag);
+    }
+}

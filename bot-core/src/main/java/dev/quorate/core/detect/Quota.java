@@ -1,0 +1,209 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.FreeingSpace;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A database at or near its quota, and what fills it.
+final class Quota implements Detector {
+    static final Code EXCEEDED = new Code(
+            "quota-exceeded",
+            Layer.CLUSTER,
+            Severity.CRITICAL,
+            "Writes fail with `database space exceeded`, and the alarm NOSPACE is raised.",
+            "A database has reached its quota.",
+            "Compact, defragment each member with the leader last, and disarm the alarm.");
+    static final Code NEAR = new Code(
+            "quota-near",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "None yet.",
+            "A database has reached 80% of its quota.",
+            "Defragment if much of the file is free; otherwise compact first, or raise the quota.");
+    static final Code UNCOMPACTED = new Code(
+            "never-compacted",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "The database grows although the number of keys does not.",
+            "Nothing compacts the history of the keys.",
+            "Set `--auto-compaction-retention` on every member.");
+    static final Code FREE_PAGES = new Code(
+            "mostly-free-pages",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "The database file is much larger than its data.",
+            "Compaction has freed pages, and only defragmentation shrinks the file.",
+            "None is needed, because etcd uses free pages again. Defragment to get the disk space back.");
+
+    private static final double NEARLY = 0.8;
+    private static final long WORTH_FREEING = 100L << 20;
+
+    /// With this many revisions for each key, the history takes more room than the data.
+    private static final int LONG_HISTORY = 10;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(EXCEEDED, NEAR, UNCOMPACTED, FREE_PAGES);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)
+                || health.healthyVoters().isEmpty()) {
+            return List.of();
+        }
+        var fullest = Patient.all(seen).stream()
+                .flatMap(member -> member.status().map(status -> new Database(member, status)).stream())
+                .max(Comparator.comparingDouble(Database::filled).thenComparingLong(Database::bytes))
+                .orElseThrow();
+        var space = new FreeingSpace(seen, health);
+        var size = FreeingSpace.in(seen)
+                .map(_ -> exceeded(fullest, space))
+                .or(() -> near(fullest, space))
+                .or(() -> freePages(fullest, space));
+        var pressing = size.filter(Finding::matters).isPresent();
+        return Stream.concat(size.stream(), uncompacted(fullest, pressing).stream())
+                .toList();
+    }
+
+    private record Database(Patient member, EndpointView.Status status) {
+        long bytes() {
+            return status.dbBytes();
+        }
+
+        /// etcd before 3.4 does not say how much is in use.
+        long free() {
+            return status.dbInUseBytes() == 0 ? 0 : bytes() - status.dbInUseBytes();
+        }
+
+        /// The share of the quota; 0 if that is not known.
+        double filled() {
+            return member.vitals()
+                    .quota()
+                    .map(quota -> bytes() / (double) quota)
+                    .orElse(0.0);
+        }
+
+        Clue clue() {
+            return member.measured("The database of " + member.host() + " has " + Figures.bytes(bytes())
+                    + member.vitals()
+                            .quota()
+                            .map(quota -> ", and its quota is " + Figures.bytes(quota))
+                            .orElse("")
+                    + ". " + Figures.bytes(bytes() - free()) + " are in use.");
+        }
+    }
+
+    private static Finding exceeded(Database fullest, FreeingSpace space) {
+        return EXCEEDED.inCluster("A database has reached its quota (alarm NOSPACE).")
+                .shownBy(fullest.clue())
+                .meaning("etcd refuses writes. Reads and deletes still work, and no member needs a replacement.")
+                .curedBy(compacting(space), larger(fullest, "If the alarm comes back"));
+    }
+
+    private static Optional<Finding> near(Database fullest, FreeingSpace space) {
+        if (fullest.filled() < NEARLY) {
+            return Optional.empty();
+        }
+        return Optional.of(NEAR.inCluster("The database of " + fullest.member().host() + " has reached "
+                        + (int) (100 * fullest.filled()) + "% of its quota.")
+                .shownBy(fullest.clue())
+                .meaning("At 100% etcd refuses all writes.")
+                .curedBy(
+                        4 * fullest.free() > fullest.bytes() ? defragmenting(space) : compacting(space),
+                        larger(fullest, "If that frees too little")));
+    }
+
+    private static Optional<Finding> freePages(Database fullest, FreeingSpace space) {
+        if (fullest.free() < WORTH_FREEING || 2 * fullest.free() < fullest.bytes()) {
+            return Optional.empty();
+        }
+        return Optional.of(FREE_PAGES
+                .inCluster("The database of " + fullest.member().host() + " is mostly free pages.")
+                .shownBy(fullest.clue())
+                .meaning("That does no harm: etcd uses them again. Defragment only if you need the disk space.")
+                .curedBy(defragmenting(space)));
+    }
+
+    private static Optional<Finding> uncompacted(Database fullest, boolean pressing) {
+        var member = fullest.member();
+        var compacted = member.now(Metric.COMPACTED);
+        var keys = member.now(Metric.KEYS);
+        if (compacted.isEmpty()
+                || keys.isEmpty()
+                || (!pressing && fullest.filled() < 0.25)
+                || compactsItself(member.seen())) {
+            return Optional.empty();
+        }
+        var never = compacted.get() <= 0;
+        var kept = member.now(Metric.REVISION).orElse(0L) - Math.max(1, compacted.get());
+        // Kubernetes compacts from outside, and no setting of etcd shows that.
+        var kubernetes = member.unit().filter(HostView.UnitFacts::isPod).isPresent();
+        if (never ? kept <= keys.get() : kubernetes || kept < LONG_HISTORY * keys.get()) {
+            return Optional.empty();
+        }
+        return Optional.of(UNCOMPACTED
+                .inCluster(
+                        never
+                                ? "The history of the keys was never compacted."
+                                : "The history of the keys was last compacted " + Figures.count(kept)
+                                        + " revisions ago.")
+                .as(pressing ? Severity.WARNING : Severity.NOTE)
+                .shownBy(member.measured(
+                        "etcd keeps " + Figures.count(kept) + " revisions of " + Figures.count(keys.get()) + " keys."))
+                .meaning("Without auto-compaction every write stays in the database, until it reaches its quota.")
+                .curedBy(new Cure.ByHand(
+                        kubernetes
+                                ? "kube-apiserver should compact every 5 minutes. See that its"
+                                        + " --etcd-compaction-interval is not 0."
+                                : "On every member, set " + member.setting("auto-compaction-retention")
+                                        + " to 1h, then restart one member after the other. Clients can then read and"
+                                        + " watch one hour back.")));
+    }
+
+    private static boolean compactsItself(ClusterState seen) {
+        return seen.hosts().stream()
+                .flatMap(host -> host.unit().stream())
+                .flatMap(unit -> unit.setting("ETCD_AUTO_COMPACTION_RETENTION").stream())
+                .anyMatch(retention -> retention.matches(".*[1-9].*"));
+    }
+
+    private static Cure compacting(FreeingSpace space) {
+        return new Cure.ByHand(
+                "Free space on " + space.place() + " as root, one line after the other. The first line forgets old"
+                        + " revisions, so a client that watches from one of them has to start over. " + pause(space),
+                space.commands());
+    }
+
+    private static Cure defragmenting(FreeingSpace space) {
+        return new Cure.ByHand(
+                "Defragment from " + space.place() + " as root, one line after the other. " + pause(space),
+                space.defragmenting());
+    }
+
+    private static String pause(FreeingSpace space) {
+        var warnings = VersionEffect.warnings(space.health().versions(), VersionEffect.Moment.DEFRAGMENTING);
+        return ("Each defrag blocks its member, some seconds for a GB. " + warnings.replace('\n', ' ')).strip();
+    }
+
+    private static Cure larger(Database fullest, String when) {
+        return new Cure.ByHand(
+                when + ", delete keys, or raise " + fullest.member().setting("quota-backend-bytes")
+                        + " on every member and restart one after the other.");
+    }
+}

@@ -1,0 +1,54 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The vitals of simulated members: a quick disk, few clients, no TLS.
+final class SimulatedVitals {
+    private static final long QUOTA = 2L << 30;
+
+    private SimulatedVitals() {}
+
+    static Vitals at(Url endpoint, Set<Vitals.Part> parts, SimulatedWorld world, Instant now) {
+        var member = world.listening(endpoint);
+        var answers = member.filter(world::answers).isPresent();
+        Contact port = member.isEmpty() ? new Contact.Refused() : new Contact.Open();
+        return new Vitals(
+                Credentials.NONE,
+                port,
+                Optional.empty(),
+                answers && parts.contains(Vitals.Part.METRICS)
+                        ? List.of(metrics(world.raft.revision, now))
+                        : List.of());
+    }
+
+    private static Metrics metrics(long revision, Instant now) {
+        var entries = revision + 10;
+        var values = new HashMap<Metrics.Series, Double>();
+        Map.of(
+                        Metric.QUOTA, QUOTA,
+                        Metric.COMMITTED, entries,
+                        Metric.APPLIED, entries,
+                        Metric.WAL_FSYNC, entries,
+                        Metric.REVISION, revision,
+                        Metric.KEYS, revision - 1,
+                        Metric.LEADER_CHANGES, 1L,
+                        Metric.OPEN_FILES, 32L,
+                        Metric.MOST_FILES, 65_536L)
+                .forEach((metric, value) -> values.put(
+                        new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double) value));
+        values.put(new Metrics.Series(Metric.WAL_FSYNC, MemberId.NOBODY, 0.004), (double) entries);
+        return new Metrics(now, values);
+    }
+}
