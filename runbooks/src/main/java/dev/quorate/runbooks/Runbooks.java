@@ -4,6 +4,11 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.care.Defragment;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.care.SaveBackup;
+import dev.quorate.runbooks.cure.FixOwner;
+import dev.quorate.runbooks.cure.FixPeerUrl;
+import dev.quorate.runbooks.cure.MountDisk;
+import dev.quorate.runbooks.cure.MoveLeader;
+import dev.quorate.runbooks.cure.StartMember;
 import dev.quorate.runbooks.grow.AddMember;
 import dev.quorate.runbooks.grow.PromoteMember;
 import dev.quorate.runbooks.grow.PromoteProxy;
@@ -30,6 +35,11 @@ public final class Runbooks {
                 new RestoreCluster(),
                 new RestartMember(),
                 new SaveBackup(),
-                new Defragment());
+                new Defragment(),
+                new StartMember(),
+                new MountDisk(),
+                new FixOwner(),
+                new FixPeerUrl(),
+                new MoveLeader());
     }
 }

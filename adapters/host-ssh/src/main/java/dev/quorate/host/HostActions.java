@@ -88,6 +88,14 @@ final class HostActions {
             case Action.CopyData(_, var directory, var suffix) -> notAData(directory, suffix);
             case Action.BackUpData(_, var directory, var suffix) -> notAData(directory, suffix);
             case Action.CommitLog(_, var directory) -> notAData(directory, "member");
+            case Action.Mount(_, var directory, _) ->
+                ScriptArguments.isPath(directory)
+                        ? Optional.empty()
+                        : Optional.of("The mount point is not one that we may use");
+            case Action.ChangeOwner(_, var directory, var owner) ->
+                ScriptArguments.isUser(owner)
+                        ? notAData(directory, "member")
+                        : Optional.of("The user's name is not one that we may use");
             case Action.WriteSettings(_, var path, var owner, _) -> notOurSettings(path, owner);
             case Action.RemoveSettings(_, var path) -> notOurSettings(path, "root");
             case Action.MoveManifest(_, var from, var to) ->
@@ -120,6 +128,10 @@ final class HostActions {
                         List.of(path, Fingerprint.sha256(content), owner),
                         new Command.Text(content),
                         Optional.empty());
+            case Action.Mount(_, var directory, var byUnit) ->
+                Command.of(Script.MOUNT, directory, byUnit ? "unit" : "fstab");
+            case Action.ChangeOwner(_, var directory, var owner) ->
+                Command.of(Script.CHANGE_OWNER, directory, owner);
             case Action.RemoveSettings(_, var path) -> Command.of(Script.REMOVE_DROP_IN, path);
             case Action.MoveManifest(_, var from, var to) -> Command.of(Script.MOVE_MANIFEST, from, to);
             case Action.SendSnapshot(_, var file, var sha256, var directory, var name) ->
@@ -203,6 +215,8 @@ final class HostActions {
                     Action.WriteSettings _,
                     Action.RemoveSettings _,
                     Action.MoveManifest _,
+                    Action.Mount _,
+                    Action.ChangeOwner _,
                     Action.Disable _,
                     Action.Enable _,
                     Action.CopyData _,

@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +86,21 @@ public record ClusterState(
                 .filter(EndpointView.Answered.class::isInstance)
                 .map(EndpointView.Answered.class::cast)
                 .toList();
+    }
+
+    /// Returns the member list of the most advanced member that answers without a quorum. It may be stale, and is
+    /// empty if no such member answers.
+    public List<Member> lastMemberList() {
+        return answered().stream()
+                .sorted(Comparator.comparingLong(
+                                (EndpointView.Answered view) -> view.status().appliedIndex())
+                        .reversed())
+                .map(view -> view.reading() instanceof EndpointView.NotCurrent(_, var members)
+                        ? members
+                        : List.<Member>of())
+                .filter(members -> !members.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
     /// Checks whether a leader election may be under way: most endpoints answer, but none can do a quorum read. Fewer

@@ -78,7 +78,8 @@ public enum Distribution {
                     + using(runbook.equals("restore-cluster") ? restore : recovery);
         }
         return switch (runbook) {
-            case "restart-member" -> "It restarts etcd with its node: reboot that one, while all others are healthy.";
+            case "restart-member", "start-member" ->
+                "It restarts etcd with its node: reboot that one, while all others are healthy.";
             case "recover-cluster" -> "The cluster has its quorum, so there is nothing to recover.";
             case "restore-cluster" ->
                 "The cluster has its quorum, and a restore loses all that was written since the snapshot. "

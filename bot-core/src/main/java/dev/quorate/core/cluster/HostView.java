@@ -6,7 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// What one host showed over SSH, or why we could not look.
 public sealed interface HostView {
@@ -102,6 +104,15 @@ public sealed interface HostView {
                                     tool.endsWith("etcdutl") ? !version.hasEtcdutl() : version.isAtLeast(3, 6, 0))
                             .isEmpty())
                     .findFirst();
+        }
+
+        /// Returns the other users who own the data directory or files of the member that this user may not write to.
+        public SortedSet<String> ownersBesides(String user) {
+            var owners = new TreeSet<>(symptoms.owners());
+            data.filter(found -> found.exists() && found.mode().matches("[0-7]{0,2}[0145]{2}"))
+                    .ifPresent(found -> owners.add(found.owner()));
+            owners.remove(user);
+            return owners;
         }
 
         public Facts without(List<String> failingTools) {

@@ -77,7 +77,7 @@ public final class Grammar {
 
     /// Parses a line. Never throws, whatever the input.
     public ParsedCommand parse(String line) {
-        var words = Words.of(line);
+        var words = withOwnOn(Words.of(line));
         if (words.words().isEmpty()) {
             return strange(no("You said nothing that I know.", "Say `help` for what I understand."));
         }
@@ -103,6 +103,14 @@ public final class Grammar {
         }
         return named.map(command -> filled(command, words))
                 .orElseGet(() -> isAlmostOrder(words) ? nearMiss(words) : strange(nearMiss(words)));
+    }
+
+    /// In `mount disk on X` the `on` belongs to the command, and X is no cluster.
+    private Words withOwnOn(Words words) {
+        var said = " " + words.text() + " on";
+        return commands.stream().anyMatch(command -> said.endsWith(" " + command.head()))
+                ? words.withoutClusterClause()
+                : words;
     }
 
     /// Whether a whole ask in plain words is followed by a sentence. That is refused too, with the words to say.

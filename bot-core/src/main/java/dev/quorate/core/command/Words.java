@@ -63,6 +63,13 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
         return words.stream().allMatch(Address::isValid) && cluster.stream().allMatch(Address::isValid);
     }
 
+    /// Reads the trailing `on WORD` as two ordinary words.
+    Words withoutClusterClause() {
+        var all = new ArrayList<>(words);
+        cluster.ifPresent(word -> all.addAll(List.of("on", word)));
+        return new Words(all, Optional.empty(), reason);
+    }
+
     Words without(int first) {
         return new Words(words.subList(first, words.size()), cluster, reason);
     }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
@@ -95,7 +96,7 @@ record StepAttempt(Plan plan, Mark mark) {
         if (empty.isPresent()) {
             return Optional.of("etcd on " + empty.get() + " has no log to start with");
         }
-        if (isBeyondGuarding() || givesBack()) {
+        if (isBeyondGuarding() || givesBack() || hasNoQuorumToLose(seen)) {
             return Optional.empty();
         }
         return seen.health() instanceof ClusterHealth.Clear health
@@ -113,6 +114,13 @@ record StepAttempt(Plan plan, Mark mark) {
     private boolean isBeyondGuarding() {
         return step().risk() == Risk.DISASTER
                 && (effects().host().isPresent() || effects().quorum() instanceof Change.AddVoter);
+    }
+
+    /// A plan that was approved without a quorum repairs hosts without one. Its own checks protect the data.
+    private boolean hasNoQuorumToLose(ClusterState seen) {
+        return effects().host().isPresent()
+                && seen.health() instanceof ClusterHealth.NoQuorum
+                && Fingerprint.NO_QUORUM.equals(plan.fingerprint().facts().get("cluster"));
     }
 
     /// An undo restores a host even without a quorum, because its voter may be the missing one.

@@ -197,6 +197,23 @@ public sealed interface Action {
         }
     }
 
+    /// Mount what the host's own /etc/fstab, or else its mount unit, puts at this directory.
+    record Mount(Address host, String directory, boolean byUnit) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(host, Pace.PROMPT);
+        }
+    }
+
+    /// Give the data directory and the member's files to this user. No link is followed.
+    record ChangeOwner(Address host, String dataDirectory, String owner) implements OnHost {
+        @Override
+        public Effects effects() {
+            return Effects.ofFiles(
+                    host, Pace.PROMPT, new Probe.User(host, owner), new Probe.Directory(host, dataDirectory));
+        }
+    }
+
     /// Write the drop-in atomically, root:root 0644.
     record WriteDropIn(Address host, String unit, String path, String content) implements OnHost {
         @Override

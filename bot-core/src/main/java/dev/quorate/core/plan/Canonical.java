@@ -65,6 +65,7 @@ final class Canonical {
             case HostCheck.RestartsFromLog restarts -> settings(restarts.settings());
             case RecoveryCheck.StartedWith started -> settings(started.settings());
             case Check.Anything _,
+                    CureCheck _,
                     RecoveryCheck.DownWithMore _,
                     RecoveryCheck.MayServe _,
                     RecoveryCheck.NoOldAlarm _,

@@ -27,8 +27,8 @@ public final class Commands {
         var commands = new ArrayList<String>();
         for (var command : of(step, via, plan.generation())) {
             plan.focusOf(step)
-                    .filter(focus ->
-                            !focus.walDirectory().isEmpty() && command.matches("ssh \\S+ sudo (mv|cp) .*/member .*"))
+                    .filter(focus -> !focus.walDirectory().isEmpty()
+                            && command.matches("ssh \\S+ sudo ((mv|cp) .*/member .*|chown -hR .*/member)"))
                     .ifPresent(focus -> commands.add(command.replace("/restored/member ", "/restored/member/wal ")
                             .replace(focus.dataDirectory() + "/member", focus.walDirectory())));
             commands.add(command);
@@ -51,6 +51,9 @@ public final class Commands {
                 List.of(etcdctl.members());
             case RecoveryCheck.DownWithMore _, RecoveryCheck.MayServe _ -> List.of(etcdctl.status());
             case RecoveryCheck.StartedWith(var settings) -> proof(settings, etcdctl);
+            case CureCheck.ServesNobody _, CureCheck.SafeToStart _ -> List.of(etcdctl.status());
+            case CureCheck.Mounted(var host, var directory) -> List.of("ssh " + host + " findmnt " + directory);
+            case CureCheck.OwnedBy _ -> List.of();
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.anybody());
             case HostCheck.Enabled(var host, var unit, _) ->
                 List.of("ssh " + host + " systemctl is-enabled " + unit);
@@ -146,6 +149,12 @@ public final class Commands {
                         sudo(at, Mask.remove(unit)),
                         sudo(at, "systemctl daemon-reload"),
                         sudo(at, "systemd-analyze verify --man=no " + unit));
+            case Action.Mount(_, var directory, var byUnit) ->
+                List.of(sudo(at, (byUnit ? "systemctl start " : "mount ") + directory));
+            case Action.ChangeOwner(_, var directory, var owner) ->
+                List.of(
+                        sudo(at, "chown -h " + owner + ": " + directory),
+                        sudo(at, "chown -hR " + owner + ": " + directory + "/member"));
             case Action.Reload _ -> List.of(sudo(at, "systemctl daemon-reload"));
             case Action.Starts start -> List.of(sudo(at, "systemctl start --no-block " + start.unit()));
             case Action.WriteSettings(_, var path, var owner, var content) ->

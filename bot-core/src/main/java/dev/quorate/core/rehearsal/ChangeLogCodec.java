@@ -65,6 +65,9 @@ final class ChangeLogCodec {
             case Action.WriteSettings(_, var path, var owner, var content) ->
                 List.of(kind, host, path, owner, content);
             case Action.MoveManifest(_, var from, var to) -> List.of(kind, host, from, to);
+            case Action.Mount(_, var directory, var byUnit) ->
+                List.of(kind, host, directory, Boolean.toString(byUnit));
+            case Action.ChangeOwner(_, var directory, var owner) -> List.of(kind, host, directory, owner);
             case Action.RemoveSettings(_, var path) -> List.of(kind, host, path);
             case Action.Disable(_, var unit) -> List.of(kind, host, unit);
             case Action.Enable(_, var unit) -> List.of(kind, host, unit);
@@ -106,6 +109,8 @@ final class ChangeLogCodec {
             case "StartAlone" -> new Action.StartAlone(host, unit, url(words.get(3)));
             case "WriteSettings" -> new Action.WriteSettings(host, words.get(2), words.get(3), words.get(4));
             case "MoveManifest" -> new Action.MoveManifest(host, words.get(2), words.get(3));
+            case "Mount" -> new Action.Mount(host, words.get(2), Boolean.parseBoolean(words.get(3)));
+            case "ChangeOwner" -> new Action.ChangeOwner(host, words.get(2), words.get(3));
             case "RemoveSettings" -> new Action.RemoveSettings(host, words.get(2));
             case "Disable" -> new Action.Disable(host, unit);
             case "Enable" -> new Action.Enable(host, unit);

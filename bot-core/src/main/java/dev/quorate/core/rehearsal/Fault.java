@@ -17,7 +17,9 @@ enum Fault {
     POWER_OFF,
     POWER_ON,
     CORRUPT,
-    HEAL;
+    HEAL,
+    UNMOUNT,
+    GIVE_TO_ROOT;
 
     private static final long NEARLY_NOTHING = 4096;
 
@@ -46,6 +48,14 @@ enum Fault {
             }
             case CORRUPT -> host.corrupt = true;
             case HEAL -> host.corrupt = false;
+            case UNMOUNT -> {
+                host.running = false;
+                host.mounted = false;
+            }
+            case GIVE_TO_ROOT -> {
+                host.running = false;
+                host.owner = "root";
+            }
             case POWER_ON -> {
                 host.reachable = true;
                 host.reboot();

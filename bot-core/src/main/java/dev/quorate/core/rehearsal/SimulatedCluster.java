@@ -157,6 +157,16 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         inject(Fault.HEAL, number);
     }
 
+    /// The data disk is not mounted any more, and systemd restarts etcd in vain.
+    public void unmount(int number) {
+        inject(Fault.UNMOUNT, number);
+    }
+
+    /// The data belongs to root, and systemd restarts etcd in vain.
+    public void giveToRoot(int number) {
+        inject(Fault.GIVE_TO_ROOT, number);
+    }
+
     /// Makes etcd exit at every start.
     public void breakEtcd(int number) {
         inject(Fault.BREAK, number);

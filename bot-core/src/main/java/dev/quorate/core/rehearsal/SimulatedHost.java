@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +29,7 @@ import java.util.function.Consumer;
 final class SimulatedHost {
     static final String UNIT = "etcd2.service";
     static final String DATA = "/var/lib/etcd2";
+    private static final String USER = "etcd";
     private static final String PROXY = "proxy";
     private static final String DISCOVERY = "http://10.0.1.254:7379/v2/keys/discovery/lab";
     private static final String CLOUDINIT = "/etc/systemd/system/etcd2.service.d/20-cloudinit.conf";
@@ -55,6 +58,10 @@ final class SimulatedHost {
     boolean broken;
     /// Its data differs from that of the others.
     boolean corrupt;
+    /// Whether its data disk is mounted. `log` lies on that disk.
+    boolean mounted = true;
+
+    String owner = USER;
     boolean running;
     boolean wanted;
     boolean masked;
@@ -177,6 +184,10 @@ final class SimulatedHost {
         return Fingerprint.sha256(name + " boot " + boots).substring(0, 32);
     }
 
+    boolean cannotStart() {
+        return broken || !mounted || !owner.equals(USER);
+    }
+
     boolean answers() {
         return running && !frozen;
     }
@@ -215,7 +226,7 @@ final class SimulatedHost {
         if (running) {
             return new LogRead.NotRead(address + ": a process holds files in " + directory + "; stop it first.");
         }
-        return log.filter(_ -> directory.equals(DATA))
+        return log.filter(_ -> mounted && directory.equals(DATA))
                 .<LogRead>map(id -> new LogRead.Read(
                         raft.copy(id).end(),
                         Optional.of(raft.copy(id).database()).filter(_ -> version.generation() == Generation.V3)))
@@ -223,11 +234,12 @@ final class SimulatedHost {
     }
 
     HostView.Facts facts(ClusterId cluster, boolean withFocus) {
-        var wal = log.map(id -> new HostView.WalIdentity(id, restored().orElse(cluster)));
+        var wal = log.filter(_ -> mounted)
+                .map(id -> new HostView.WalIdentity(id, restored().orElse(cluster)));
         var names = new TreeSet<>(entries);
         wal.ifPresent(_ -> names.add("member"));
         aside.keySet().forEach(suffix -> names.add("member." + suffix));
-        var data = new HostView.DataDirectory(DATA, true, "700", "etcd", List.copyOf(names), wal);
+        var data = new HostView.DataDirectory(DATA, true, "700", owner, List.copyOf(names), wal);
         return new HostView.Facts(
                 machineId,
                 bootId(),
@@ -238,7 +250,17 @@ final class SimulatedHost {
                 freeBytes,
                 log.isPresent() ? LOG_BYTES : 0,
                 Optional.of(version),
-                List.of("/usr/bin/etcdutl", "/usr/bin/etcdctl"));
+                List.of("/usr/bin/etcdutl", "/usr/bin/etcdctl"),
+                mounted
+                        ? Symptoms.NONE
+                        : new Symptoms(
+                                List.of(new Symptoms.AbsentMount("/dev/sdb1", DATA, "", true)),
+                                new TreeSet<>(),
+                                "",
+                                0,
+                                new TreeSet<>(),
+                                List.of()),
+                Map.of());
     }
 
     /// Returns the cluster that the data was restored for, if that cluster has not started yet.
@@ -251,7 +273,7 @@ final class SimulatedHost {
         return new HostView.UnitFacts(
                 UNIT,
                 masked ? "/run/systemd/system.control/" + UNIT : "/usr/lib/systemd/system/" + UNIT,
-                masked ? "" : "etcd",
+                masked ? "" : USER,
                 masked ? "masked" : "loaded",
                 running ? "active" : wanted && !masked ? "activating" : "inactive",
                 running ? "running" : wanted && !masked ? "auto-restart" : "dead",

@@ -46,6 +46,14 @@ final class SimulatedSystemd {
                 yield done();
             }
             case Action.MoveManifest _ -> refused(host, "there is no kubelet");
+            case Action.Mount _ -> {
+                host.mounted = true;
+                yield done();
+            }
+            case Action.ChangeOwner(_, _, var owner) -> {
+                host.owner = owner;
+                yield done();
+            }
             case Action.Disable _ -> enable(host, false);
             case Action.Enable _ -> enable(host, true);
             case Action.CopyData(_, _, var suffix) -> copy(host, suffix);

@@ -115,12 +115,12 @@ final class SimulatedWorld {
         host.founding = Optional.empty();
         host.log.filter(_ -> standsAlone(host)).map(raft::clusterOf).ifPresent(raft::returnTo);
         host.says("Starting " + SimulatedHost.UNIT + " - etcd2...");
-        if (host.log.isEmpty() && host.startsAsProxy() && !host.broken) {
+        if (host.log.isEmpty() && host.startsAsProxy() && !host.cannotStart()) {
             host.becomesProxy();
             host.says("proxy: this proxy supports v2 API only!");
             return;
         }
-        var member = host.broken || host.startsAsProxy()
+        var member = host.cannotStart() || host.startsAsProxy()
                 ? Optional.<Member>empty()
                 : host.log.isPresent()
                         ? host.log

@@ -267,6 +267,8 @@ public record Reboot(Progress run, Address host, ClusterState seen) {
             case Action.RemoveDropIn _,
                     Action.RemoveSettings _,
                     Action.MoveManifest _,
+                    Action.Mount _,
+                    Action.ChangeOwner _,
                     Action.Reload _,
                     Action.Disable _,
                     Action.Enable _,

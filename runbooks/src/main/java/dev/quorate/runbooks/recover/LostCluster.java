@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /// What is left of a cluster without quorum. Its members are assumed to be on the hosts of the configured endpoints
 /// and on those that hold one of its logs: only a member that stayed up still has a member list.
-record LostCluster(ClusterState seen) {
+public record LostCluster(ClusterState seen) {
     private static final int PEER_PORT = 2380;
 
     /// Hosts in a peer URL that other members cannot reach. A restored v2 backup advertises such a URL.
@@ -179,7 +179,7 @@ record LostCluster(ClusterState seen) {
     }
 
     /// Returns the hosts that the target matches by address, by their own host name, or by the member id in their log.
-    List<Address> named(Target target) {
+    public List<Address> named(Target target) {
         return memberHosts().stream()
                 .filter(address -> address.value().equals(target.word())
                         || seen.facts(address)
@@ -247,7 +247,7 @@ record LostCluster(ClusterState seen) {
 
     /// Returns the peer URL that the settings advertise, even if it uses a name: certificates may allow nothing else.
     /// Falls back to etcd's default peer port on the host.
-    Url peerUrl(EtcdHost place) {
+    public Url peerUrl(EtcdHost place) {
         var scheme = seen.endpoints().getFirst().endpoint().scheme();
         return place.unit()
                 .setting("ETCD_INITIAL_ADVERTISE_PEER_URLS")
@@ -257,7 +257,7 @@ record LostCluster(ClusterState seen) {
     }
 
     /// Returns the voters' seats; without a quorum none is healthy. Without a member list, the hosts stand in for it.
-    Arithmetic arithmetic() {
+    public Arithmetic arithmetic() {
         return new Arithmetic(
                 voters().isEmpty()
                         ? memberHosts().stream()

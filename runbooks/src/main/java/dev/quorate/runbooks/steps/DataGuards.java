@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.DataTimes;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -86,9 +87,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
     /// Whether an older copy of the data was put back: its files are older than their directory. Such a copy lacks
     /// what the member had acknowledged, so etcd must not start from it.
     public static boolean isCopy(HostView.DataDirectory data) {
-        return data.times()
-                .filter(times -> times.born().filter(times.written()::isBefore).isPresent())
-                .isPresent();
+        return data.times().filter(DataTimes::isOfACopy).isPresent();
     }
 
     /// Names the hosts with data that the cluster lacks, for the card of a plan that leaves them alone.

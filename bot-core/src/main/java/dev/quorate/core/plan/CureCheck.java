@@ -1,0 +1,91 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.StartSafety;
+import java.util.Set;
+/// A check of the plans that repair a host and start its member from the data that it has.
+
+public sealed interface CureCheck extends Check {
+
+    /// No member answers from this host as a voter of a quorum, so stopping etcd there costs nothing.
+    record ServesNobody(Address host) implements CureCheck {
+        @Override
+        public String words() {
+            return "no member on " + host + " reads from a quorum";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return seen.answered().stream()
+                            .anyMatch(view -> view.endpoint().address().equals(host)
+                                    && view.reading() instanceof EndpointView.Current)
+                    ? Verdict.never("etcd on " + host + " serves clients again")
+                    : Verdict.holds("etcd on " + host + " serves no clients");
+        }
+    }
+
+    record Mounted(Address host, String directory) implements CureCheck {
+        @Override
+        public String words() {
+            return directory + " on " + host + " is mounted";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.atData(
+                    seen,
+                    host,
+                    _ -> seen.facts(host).orElseThrow().symptoms().absentMounts().stream()
+                                    .anyMatch(mount -> mount.directory().equals(directory))
+                            ? Verdict.not(directory + " is not mounted")
+                            : Verdict.holds(directory + " is mounted"));
+        }
+    }
+
+    /// No file of the member is closed to this user.
+    record OwnedBy(Address host, String user) implements CureCheck {
+        @Override
+        public String words() {
+            return "the data on " + host + " belongs to " + user;
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.atData(seen, host, data -> {
+                var others = seen.facts(host).orElseThrow().ownersBesides(user);
+                return others.isEmpty()
+                        ? Verdict.holds(data.path() + " belongs to " + user)
+                        : Verdict.not("files in " + data.path() + " belong to " + String.join(" and ", others));
+            });
+        }
+    }
+
+    /// Starting etcd on this host loses no data, there or elsewhere.
+    record SafeToStart(Address host, ClusterId cluster, int voters) implements CureCheck {
+        @Override
+        public String words() {
+            return host + " holds its member's data of cluster " + cluster
+                    + ", and a start overwrites no committed write";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.ALL_STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return new StartSafety(seen, host, cluster, voters)
+                    .danger()
+                    .map(danger -> danger.lasts()
+                            ? Verdict.never(
+                                    danger.why() + " End this run with `abort`. " + Looking.clause(danger.instead()))
+                            : Verdict.not(Looking.clause(danger.why())))
+                    .orElseGet(
+                            () -> Verdict.holds("the data on " + host + " is its member's, and a start loses nothing"));
+        }
+    }
+}

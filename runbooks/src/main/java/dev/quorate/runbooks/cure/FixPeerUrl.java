@@ -1,0 +1,164 @@
+package dev.quorate.runbooks.cure;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+/// Corrects a member's peer URL in the member list to the one that its unit advertises and listens on. etcd reads that
+/// setting only at a member's first start, so the list keeps the old URL when a host's address, port or scheme changes.
+
+public final class FixPeerUrl implements Runbook {
+
+    @Override
+    public String name() {
+        return "fix-peer-url";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("fix peer url of X:MEMBER");
+    }
+
+    @Override
+    public String summary() {
+        return "correct a member's peer URL in the member list to the one in its settings";
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+
+        return Plans.withQuorum(ask, seen, now -> switch (Named.member(now)) {
+            case Target.None(var refusal) -> refusal;
+            case Target.One(var member) -> planFor(now, member);
+        });
+    }
+
+    private static Planned planFor(PlanContext now, Member member) {
+        var refusals = new Refusals(
+                "I did not plan to change the peer URL of " + now.ask().target("X") + ".");
+        if (member.learner() || !member.started()) {
+            return refusals.no(
+                    member.learner()
+                            ? "It is a learner, and some versions of etcd would make it a voter by that change."
+                            : "It has never started, so it has no data to keep.",
+                    "Ask `remove member " + member.id() + "`, then add its host again.");
+        }
+        return Whereabouts.of(now.seen(), now.health().id(), member)
+                .map(found -> found.peerUrl()
+                        .map(url -> refusal(now, refusals, found, url)
+                                .<Planned>map(refusal -> refusal)
+                                .orElseGet(() -> plan(now, found, url)))
+                        .orElseGet(() -> refusals.no(
+                                found.unit().name() + " on " + found.host()
+                                        + " advertises no peer URL that it listens on and that other"
+                                        + " hosts can use.",
+                                "Set initial-advertise-peer-urls and listen-peer-urls there, run"
+                                        + " `systemctl daemon-reload`, then ask again.")))
+                .orElseGet(() -> refusals.no(
+                        "I do not see exactly one host with the data of member " + member.id()
+                                + ", so I do not know its real address.",
+                        "If its host has a new address, put that into the cluster's `endpoints`, run"
+                                + " `systemctl reload quorate`, then ask again."));
+    }
+
+    private static Optional<Refusal> refusal(PlanContext now, Refusals refusals, Whereabouts found, Url url) {
+        if (found.member().hasPeerUrl(url)) {
+            return Optional.of(refusals.no(
+                    "The member list and the settings on " + found.host() + " both say " + url + ".",
+                    "If that URL is wrong, correct initial-advertise-peer-urls and listen-peer-urls there"
+                            + " first. Then ask again."));
+        }
+        if (found.unit().needsReload()) {
+            return Optional.of(refusals.no(
+                    "systemd on " + found.host() + " has not read the changed files of "
+                            + found.unit().name() + ".",
+                    "Run `systemctl daemon-reload` there, then ask again."));
+        }
+        if (!url.address().equals(found.host())
+                && now.seen().facts(url.address()).isPresent()) {
+            return Optional.of(refusals.no(
+                    "The settings on " + found.host() + " advertise " + url + ", which is another host.",
+                    "Correct initial-advertise-peer-urls on " + found.host() + ", then ask again."));
+        }
+        if (now.health().healthy(found.member())
+                && found.member().voter()
+                && now.health().voters().size() > 1
+                && now.health().quorum().failureTolerance() < 1
+                && !found.isMisaddressed()) {
+            return Optional.of(refusals.no(
+                    "The listed URL may work, and the cluster would stop if " + url + " does not.",
+                    "Ask again when the cluster can lose a member."));
+        }
+        return now.health()
+                .withPeerUrl(url)
+                .map(other -> refusals.no(
+                        "Member " + other.id() + " has " + url + " in the member list.",
+                        "Ask `diagnose` to see which of the two entries is wrong."))
+                .or(() -> new DataGuards(refusals, now).keeps(found.host()));
+    }
+
+    private static Plan plan(PlanContext now, Whereabouts found, Url url) {
+        var member = found.member();
+        var old = member.peerUrls().getFirst();
+        var steps = new ArrayList<Step>();
+        steps.add(new Step(
+                "Change the peer URL of " + found.host() + " to " + url,
+                Risk.CHANGING,
+                found.host().value(),
+                new HostCheck.HoldsLog(
+                        found.host(),
+                        now.seen()
+                                .facts(found.host())
+                                .flatMap(HostView.Facts::data)
+                                .orElseThrow()
+                                .path(),
+                        new HostView.WalIdentity(member.id(), now.health().id())),
+                new Action.UpdatePeerUrl(member.id(), url),
+                new ClusterCheck.PeerUrlIs(member.id(), url),
+                new Undo.By(
+                        "change it back to " + old,
+                        List.of(new Action.UpdatePeerUrl(member.id(), old)),
+                        new ClusterCheck.PeerUrlIs(member.id(), old)),
+                60));
+        var remarks = new ArrayList<>(List.of("The member list has "
+                + member.peerUrls().stream().map(Url::toString).collect(Collectors.joining(", ")) + ". "
+                + found.unit().name() + " on " + found.host() + " advertises " + url));
+        if (found.unit().running()) {
+            steps.add(VerifySteps.that(
+                    now.ask(),
+                    "Verify that " + found.host() + " is healthy",
+                    new ClusterCheck.Answers(found.host(), found.unit().name(), url),
+                    60));
+            remarks.add(
+                    "I see the settings of the next start. If they were changed while etcd ran, ask `restart member "
+                            + found.host() + "` first");
+        } else {
+            remarks.add("etcd does not run there. Afterwards ask `start member " + found.host() + "`");
+        }
+        return now.planWithoutComparison(
+                "fix peer url of " + found.host() + " in " + now.ask().cluster(), List.of(), remarks, steps);
+    }
+}

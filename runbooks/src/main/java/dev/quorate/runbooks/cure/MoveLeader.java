@@ -1,0 +1,118 @@
+package dev.quorate.runbooks.cure;
+
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import java.util.List;
+import java.util.Optional;
+/// Hands the leadership to a chosen voter, as when the leader has a slow disk or its host is due for maintenance.
+
+public final class MoveLeader implements Runbook {
+
+    @Override
+    public String name() {
+        return "move-leader";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("move leader to X:MEMBER");
+    }
+
+    @Override
+    public String summary() {
+        return "make this member the leader";
+    }
+
+    @Override
+    public boolean touchesMembers() {
+        return false;
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+
+        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
+            case Target.None(var refusal) -> refusal;
+            case Target.One(var member) ->
+                refusal(now, member).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, member));
+        });
+    }
+
+    private static Optional<Refusal> refusal(PlanContext now, Member next) {
+        var at = next.where();
+        var refusals = new Refusals("I did not plan to make " + at + " the leader.");
+        if (now.leads(next)) {
+            return Optional.of(refusals.no(at + " is the leader already.", "Ask `members` to see the others."));
+        }
+        if (now.generation() == Generation.V2) {
+            return Optional.of(refusals.no(
+                    "etcd " + now.version() + " cannot hand over the leadership.",
+                    "To force an election, ask `restart member` with the leader's address."));
+        }
+        if (next.learner()) {
+            return Optional.of(
+                    refusals.no(at + " is a learner, and only a voter can lead.", "Choose a voter from `members`."));
+        }
+        if (!now.health().healthy(next)) {
+            return Optional.of(
+                    refusals.no(at + " is not healthy.", "Choose another voter, or ask `diagnose " + at + "`."));
+        }
+        if (now.seen().answeringAs(now.health().leader()).isEmpty()) {
+            return Optional.of(
+                    refusals.no("Only the leader can hand over, and it does not answer me.", "Ask `diagnose`."));
+        }
+        return Guard.objection(
+                        new Change.MoveLeader(now.health().leader(), next.id()),
+                        now.health(),
+                        next.peerUrls().getFirst())
+                .map(objection -> refusals.no(objection.why(), objection.instead()))
+                .or(() -> otherData(now, next)
+                        .map(different -> refusals.no(
+                                "The members hold different data: " + different.words() + ".", different.instead())));
+    }
+
+    /// A leader sends its own database to members that lag, so one with other data must not lead.
+    private static Optional<DataComparison.Different> otherData(PlanContext now, Member next) {
+        return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
+                        && (different.odd().isEmpty() || different.odd().contains(next))
+                ? Optional.of(different)
+                : Optional.empty();
+    }
+
+    private static Plan plan(PlanContext now, Member next) {
+        var leader = now.health().member(now.health().leader()).orElseThrow();
+        var move = new Step(
+                "Move the leadership from " + leader.where() + " to " + next.where(),
+                Risk.CHANGING,
+                next.where(),
+                new ClusterCheck.HealthyVoters(now.health().healthyVoters().size()),
+                new Action.MoveLeader(leader.id(), next.id()),
+                new ClusterCheck.Leads(next.id()),
+                new Undo.NotNeeded(),
+                30);
+        return now.planWithoutComparison(
+                "move leader to " + next.where() + " in " + now.ask().cluster(),
+                List.of(),
+                List.of("Writes pause for a moment. The next election may choose another leader"),
+                List.of(move));
+    }
+}

@@ -1,0 +1,318 @@
+package dev.quorate.runbooks.cure;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.CureCheck;
+import dev.quorate.core.plan.Forecast;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.core.plan.Verdict;
+import dev.quorate.runbooks.recover.LostCluster;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Leftovers;
+import dev.quorate.runbooks.steps.ManifestCopies;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+/// A member's host that is to be repaired so that its etcd starts from the data that it has, with or without a quorum.
+///
+/// - `members`: without a quorum, those whose etcd runs count as healthy, because they vote as soon as there are enough
+
+record Patient(
+        Ask ask,
+        ClusterState seen,
+        Refusals refusals,
+        EtcdHost place,
+        Url peerUrl,
+        ClusterId cluster,
+        Arithmetic members) {
+
+    /// Finds the host that X names, and makes the plan if the host can be worked on. `verb` is as in "start etcd".
+    static Planned of(Ask ask, ClusterState seen, String verb, Function<Patient, Planned> plan) {
+        var refusals = new Refusals("I did not plan to " + verb + " on " + ask.target("X") + ".");
+        return ManifestCopies.on(
+                seen,
+                switch (seen.health()) {
+                    case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
+                    case ClusterHealth.Clear health -> withQuorum(new PlanContext(ask, seen, health), refusals, plan);
+                    case ClusterHealth.NoQuorum _ -> withoutQuorum(ask, seen, refusals, plan);
+                });
+    }
+
+    private static Planned withQuorum(PlanContext now, Refusals refusals, Function<Patient, Planned> plan) {
+        return switch (Named.member(now)) {
+            case Target.None(var refusal) -> refusal;
+            case Target.One(var member) -> {
+                var url = member.peerUrls().getFirst();
+                var host = Whereabouts.of(now.seen(), now.health().id(), member)
+                        .map(Whereabouts::host)
+                        .orElse(url.address());
+                yield EtcdHost.at(
+                        host,
+                        now.seen(),
+                        refusals,
+                        place -> new Patient(
+                                        now.ask(),
+                                        now.seen(),
+                                        refusals,
+                                        place,
+                                        url,
+                                        now.health().id(),
+                                        Arithmetic.of(now.health()))
+                                .guarded(plan));
+            }
+        };
+    }
+
+    private static Planned withoutQuorum(
+            Ask ask, ClusterState seen, Refusals refusals, Function<Patient, Planned> plan) {
+        var lost = new LostCluster(seen);
+        var named = Stream.concat(
+                        lost.named(ask.target("X")).stream(),
+                        seen.hosts().stream()
+                                .filter(host -> host.unit()
+                                        .filter(unit -> unit.memberName().equalsIgnoreCase(ask.word("X")))
+                                        .isPresent())
+                                .map(HostView::address))
+                .distinct()
+                .toList();
+        if (named.size() != 1) {
+            return refusals.no(
+                    "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
+                            + " of this cluster.",
+                    "Use one of the addresses that `health` shows.");
+        }
+        return EtcdHost.at(
+                named.getFirst(),
+                seen,
+                refusals,
+                place -> clusterId(seen)
+                        .map(id -> new Patient(
+                                        ask,
+                                        seen,
+                                        refusals,
+                                        place,
+                                        lost.peerUrl(place),
+                                        id,
+                                        running(lost.arithmetic(), seen, place))
+                                .guarded(plan))
+                        .orElseGet(() -> refusals.no(
+                                "There is no quorum, and the hosts do not show one cluster id. So I cannot tell whose"
+                                        + " data is on "
+                                        + place.address() + ".",
+                                "Start nothing, and ask `diagnose`.")));
+    }
+
+    /// Prefers the id on record. An etcd on an empty folder may have made up another one.
+    private static Optional<ClusterId> clusterId(ClusterState seen) {
+        var ids = Stream.concat(
+                        seen.answered().stream().map(view -> view.status().clusterId()),
+                        seen.hosts().stream()
+                                .filter(host -> host.seen()
+                                        .filter(facts ->
+                                                facts.symptoms().absentMounts().isEmpty())
+                                        .isPresent())
+                                .flatMap(host -> Lineage.logOn(host).stream()))
+                .distinct()
+                .toList();
+        return seen.lineage().current().or(() -> ids.stream().findFirst().filter(_ -> ids.size() == 1));
+    }
+
+    private static Arithmetic running(Arithmetic members, ClusterState seen, EtcdHost place) {
+        return new Arithmetic(members.seats().stream()
+                .map(seat -> new Arithmetic.Seat(
+                        seat.id(),
+                        seat.peerUrl(),
+                        seat.where(),
+                        seat.voter(),
+                        !seat.peerUrl().address().equals(place.address()) && runs(seat, seen)))
+                .toList());
+    }
+
+    private static boolean runs(Arithmetic.Seat seat, ClusterState seen) {
+        var host = seat.peerUrl().address();
+        return seen.answeringAs(seat.id()).isPresent()
+                || (seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
+                        && seen.host(host).flatMap(Lineage::logOn).isPresent());
+    }
+
+    private Planned guarded(Function<Patient, Planned> plan) {
+        var guards = new HostGuards(refusals, seen, place);
+        return new Leftovers(ask, seen)
+                .plan(List.of(at()), members)
+                .or(() -> hidden().or(guards::unit)
+                        .or(guards::directory)
+                        .or(() -> guards.serves(seen.endpoints()))
+                        .or(this::parked))
+                .orElseGet(() -> plan.apply(this));
+    }
+
+    /// Only a quorum commits entries.
+    private Optional<Refusal> hidden() {
+        return Copies.growing(seen).stream()
+                .findFirst()
+                .map(host -> refusals.no(
+                        "The data on " + host
+                                + " grew while I read it. So the cluster has a quorum, and only I cannot reach it.",
+                        "Stop nothing, and ask `diagnose`."));
+    }
+
+    private Optional<Refusal> parked() {
+        return Optional.of(place.unit())
+                .filter(unit -> unit.isPod() && !unit.startsAtBoot())
+                .map(_ -> refusals.no(
+                        "The manifest of etcd on " + at() + " is outside kubelet's folder.",
+                        "On " + at() + ": `systemctl stop kubelet`, then `mv -n " + Container.PARKED + " "
+                                + Container.MANIFEST + "`, which starts nothing. Then ask again."));
+    }
+
+    Address at() {
+        return place.address();
+    }
+
+    HostView.Facts facts() {
+        return place.host().facts();
+    }
+
+    boolean serves() {
+        return !(new CureCheck.ServesNobody(at()).on(seen) instanceof Verdict.Holds);
+    }
+
+    /// Returns the users who keep the unit's user from its data. Root needs no ownership, and a number has no name to
+    /// compare.
+    SortedSet<String> strangeOwners() {
+        var user = place.unit().user();
+        return user.matches("|root|\\d+") || place.unit().container().isPresent()
+                ? new TreeSet<>()
+                : facts().ownersBesides(user);
+    }
+
+    /// Refuses while the data that would be compared is not the data on the member's disk.
+    Optional<Refusal> unmounted() {
+        return facts().symptoms().absentMounts().stream()
+                .findFirst()
+                .map(mount -> refusals.no(
+                        "The data disk of " + at() + " is not mounted at " + mount.directory() + ".",
+                        "Ask `mount disk on " + at() + "`."));
+    }
+
+    Optional<StartSafety.Danger> danger() {
+        return new StartSafety(seen, at(), cluster, members.quorum().voters()).danger();
+    }
+
+    /// An undo leaves etcd stopped, because its data has not been compared.
+    Step hold() {
+        return HostSteps.hold(place, Risk.CHANGING, new CureCheck.ServesNobody(at()));
+    }
+
+    /// A repair of the held host. It stays done on the way back, so that the next look can read the member's data.
+    Step repair(String title, Action action, Check after) {
+        return new Step(
+                title,
+                Risk.CHANGING,
+                at().value(),
+                new HostCheck.Fenced(at(), place.unit().name()),
+                action,
+                after,
+                new Undo.NotNeeded(),
+                120);
+    }
+
+    Step release() {
+        return HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.CHANGING)
+                .forGood();
+    }
+
+    /// The last steps for a held host.
+    List<Step> compareAndStart() {
+        return List.of(
+                VerifySteps.that(ask, "Compare the data on " + at() + " with the others", safeToStart(), 60),
+                release(),
+                start());
+    }
+
+    Step start() {
+        var unit = place.unit().name();
+        return new Step(
+                "Start " + unit + " on " + at(),
+                Risk.CHANGING,
+                at().value(),
+                safeToStart(),
+                new Action.Start(at(), unit, peerUrl),
+                started(),
+                new Undo.NotNeeded(),
+                120);
+    }
+
+    private Check safeToStart() {
+        return new CureCheck.SafeToStart(at(), cluster, members.quorum().voters());
+    }
+
+    /// A member that starts without a quorum answers nobody, so only its process can be seen.
+    private Check started() {
+        if (seen.health() instanceof ClusterHealth.Clear) {
+            return new ClusterCheck.Answers(at(), place.unit().name(), peerUrl);
+        }
+        var after = members.after(new Change.Start(peerUrl)).quorum();
+        return after.holds()
+                ? new ClusterCheck.HealthyVoters(after.majority())
+                : new HostCheck.Runs(at(), place.unit().name());
+    }
+
+    Plan plan(String title, List<String> words, List<Step> steps) {
+        var remarks = new ArrayList<>(words);
+        var after = Forecast.of(members, steps).last();
+        if (!after.holds()) {
+            remarks.add("The cluster has no quorum yet after this plan: " + after.healthy() + " of " + after.voters()
+                    + " members run, and it needs " + after.majority());
+        }
+        remarks.addAll(HostWarnings.of(seen));
+        var version = seen.answered().stream()
+                .map(view -> view.status().version())
+                .min(Version::compareTo)
+                .orElseGet(place::version);
+        return new Plan(
+                title + " in " + ask.cluster(),
+                ask,
+                cluster,
+                version.toString(),
+                seen.at(),
+                seen.fingerprint(),
+                members,
+                List.of(place.focus()),
+                remarks,
+                steps);
+    }
+}
