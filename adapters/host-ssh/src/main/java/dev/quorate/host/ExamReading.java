@@ -1,5 +1,6 @@
 package dev.quorate.host;
 
+import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
 import dev.quorate.core.cluster.HostExam.Role;
@@ -15,8 +16,8 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-/// Turns the report of examine.sh into values. A part that is missing or malformed is left out.
 
+/// Turns the report of examine.sh into values. A part that is missing or malformed is left out.
 record ExamReading(Report report, Redaction redaction) {
     private static final String NUMBER = "(\\d{1,18})";
     private static final int KIB = 1024;
@@ -61,7 +62,7 @@ record ExamReading(Report report, Redaction redaction) {
             var counting = role == Role.CLIENT_CA || role == Role.PEER_CA
                     ? inFile.max(Comparator.comparing(Symptoms.Certificate::until))
                     : inFile.findFirst();
-            counting.ifPresent(certificate -> found.put(role, certificate));
+            counting.ifPresent(certificate -> found.put(role, certificate.in(CertificateChain.parse(pem))));
         });
         return found;
     }

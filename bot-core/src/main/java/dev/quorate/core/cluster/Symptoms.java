@@ -73,12 +73,22 @@ public record Symptoms(
 
     /// The first certificate in a file. `names` are the addresses and host names that it is for, none where it only
     /// has a common name.
-    public record Certificate(String path, Instant from, Instant until, SortedSet<String> names) {
+    public record Certificate(
+            String path, Instant from, Instant until, SortedSet<String> names, Optional<CertificateChain> file) {
+        public Certificate(String path, Instant from, Instant until, SortedSet<String> names) {
+            this(path, from, until, names, Optional.empty());
+        }
+
+        /// Returns a copy with all that its file holds.
+        public Certificate in(Optional<CertificateChain> whole) {
+            return new Certificate(path, from, until, names, whole);
+        }
+
         public Certificate {
             names = new TreeSet<>(names);
         }
 
-        boolean isFor(String host) {
+        public boolean isFor(String host) {
             return names.isEmpty()
                     || names.contains(host)
                     || names.stream()

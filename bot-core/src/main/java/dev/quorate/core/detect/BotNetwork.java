@@ -65,12 +65,18 @@ final class BotNetwork implements Detector {
         if (silent.isEmpty()) {
             return List.of();
         }
-        // While the quorum is seen, a member that the bot cannot see is no emergency.
-        var severity = seen.health() instanceof ClusterHealth.Clear ? Severity.WARNING : Severity.CRITICAL;
+        // While the quorum is seen, a member that the bot cannot see is a case of its own, and no emergency.
+        return seen.health() instanceof ClusterHealth.Clear
+                ? silent.stream()
+                        .flatMap(member -> about(seen, List.of(member)))
+                        .map(found -> found.as(Severity.WARNING))
+                        .toList()
+                : about(seen, silent).toList();
+    }
+
+    private static Stream<Finding> about(ClusterState seen, List<Patient> silent) {
         return Stream.of(scheme(silent), unresolved(silent), nothing(seen, silent), blocked(silent))
-                .flatMap(Optional::stream)
-                .map(finding -> finding.as(severity))
-                .toList();
+                .flatMap(Optional::stream);
     }
 
     private static Optional<Finding> scheme(List<Patient> silent) {

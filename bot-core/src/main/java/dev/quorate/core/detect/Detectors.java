@@ -50,7 +50,7 @@ public final class Detectors {
     }
 
     private static List<Detector> ofCertificates() {
-        return List.of();
+        return List.of(new CertificateDates(), new CertificateFit(), new StaleCertificates());
     }
 
     private static List<Detector> ofData() {
@@ -62,6 +62,14 @@ public final class Detectors {
     }
 
     private static List<Detector> ofLoad() {
-        return List.of();
+        return List.of(
+                new Backlog(),
+                new SlowDisk(),
+                new StarvedCpu(),
+                new SlowNetwork(),
+                new FlappingLeader(),
+                new HeavyClients(),
+                new Descriptors(),
+                new UnreadMetrics());
     }
 }

@@ -118,9 +118,15 @@ record Patient(ClusterState seen, EndpointView view) {
     List<LogLine> logged(Pattern pattern, Duration within) {
         var since = hostTime().minus(within);
         return seen.exam().log(host()).stream()
-                .filter(line ->
-                        line.at().isAfter(since) && pattern.matcher(line.text()).find())
+                .filter(line -> line.at().isAfter(since)
+                        && line.source() == LogLine.Source.ETCD
+                        && pattern.matcher(line.text()).find())
                 .toList();
+    }
+
+    /// Returns the newest of these lines as evidence, if there is one.
+    static List<Clue> last(List<LogLine> lines) {
+        return lines.isEmpty() ? List.of() : List.of(Clue.logged(lines.getLast()));
     }
 
     /// The time of the look by the host's own clock, which dates its log and judges certificates.

@@ -1,0 +1,220 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Distribution;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/// Certificates that have expired, will soon, or are not valid yet.
+final class CertificateDates implements Detector {
+    private static final String RENEW =
+            "Renew it, with `kubeadm certs renew` where kubeadm made it. etcd reads it without a restart.";
+
+    static final Code EXPIRED = new Code(
+            "certificate-expired",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate has expired`, often only after a restart.",
+            "A certificate of a member, or its authority's, has expired.",
+            RENEW);
+    static final Code EARLY = new Code(
+            "certificate-not-yet-valid",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate has expired or is not yet valid`.",
+            "A certificate begins in the future: a clock is or was wrong.",
+            "Correct the clock, or have the certificate signed again.");
+    static final Code EXPIRING = new Code(
+            "certificate-expiring",
+            Layer.CLUSTER,
+            Severity.NOTE,
+            "None yet.",
+            "A certificate of a member or of the bot expires within 30 days.",
+            RENEW);
+
+    private static final Duration SOON = Duration.ofDays(30);
+    private static final String KUBEADM_FOLDER = "/etc/kubernetes/pki/";
+
+    @Override
+    public List<Code> codes() {
+        return List.of(EXPIRED, EARLY, EXPIRING);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var found = new ArrayList<Finding>();
+        for (var member : Patient.all(seen)) {
+            var all = UsedCertificate.of(member).values();
+            // It has to be valid by the member's clock as well as by those of its clients, for which ours stands.
+            var earliest = Collections.min(List.of(seen.at(), member.hostTime()));
+            var expired = where(all, facts -> facts.until().isBefore(seen.at()));
+            var early = where(all, facts -> facts.from().isAfter(earliest));
+            var soon = where(all, facts -> isSoon(facts.until(), seen));
+            if (!expired.isEmpty()) {
+                found.add(expired(member, expired));
+            }
+            if (!early.isEmpty()) {
+                found.add(early(member, early));
+            }
+            if (!soon.isEmpty()) {
+                found.add(EXPIRING.on(
+                                member.host(),
+                                "On " + member.host() + ", " + names(soon) + " will expire on " + Utc.day(first(soon))
+                                        + ".")
+                        .curedBy(renewal(member, soon)));
+            }
+        }
+        own(seen).ifPresent(found::add);
+        return found;
+    }
+
+    private static Finding expired(Patient member, List<UsedCertificate> expired) {
+        var matters = expired.stream().anyMatch(used -> used.role() != Role.HEALTHCHECK_CLIENT);
+        var what = expired.size() > 1 ? "the certificates " : expired.getFirst().isFile() ? "the certificate " : "";
+        return EXPIRED.on(
+                        member.host(),
+                        "On " + member.host() + ", " + (expired.stream().allMatch(UsedCertificate::isFile) ? what : "")
+                                + names(expired) + " expired on " + Utc.day(first(expired)) + ".")
+                .as(!matters ? Severity.NOTE : member.serves() ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(complaint(member))
+                .meaning(
+                        !matters
+                                ? "etcd does not need it. Scripts that use it fail."
+                                : member.serves()
+                                        ? "Open connections go on, and new ones fail. Do not restart etcd before the"
+                                                + " renewal."
+                                        : "New connections fail. That harms no data, and needs no replacement or"
+                                                + " recovery.")
+                .curedBy(renewal(member, expired));
+    }
+
+    private static Finding early(Patient member, List<UsedCertificate> early) {
+        return EARLY.on(
+                        member.host(),
+                        "On " + member.host() + ", " + names(early) + " will not be valid before "
+                                + Utc.day(early.getFirst().facts().from()) + ".")
+                .as(member.serves() ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(complaint(member))
+                .meaning("New connections fail until then. That harms no data.")
+                .curedBy(new Cure.ByHand(
+                        "Check the clock on " + member.host() + ". If it is right, the signer's clock was wrong: have"
+                                + " the certificate signed again.",
+                        "timedatectl"));
+    }
+
+    private static List<Clue> complaint(Patient member) {
+        return Patient.last(member.logged(Pattern.compile("certificate has expired")));
+    }
+
+    private static List<Cure> renewal(Patient member, List<UsedCertificate> old) {
+        var cures = new ArrayList<Cure>();
+        var leaves = old.stream().filter(used -> !used.isAuthority()).toList();
+        old.stream()
+                .filter(UsedCertificate::isAuthority)
+                .findFirst()
+                .ifPresent(ca -> cures.add(new Cure.ByHand(
+                        "Sign the authority " + ca.name()
+                                + " again with its own key, so that all certificates stay valid. Put it on every"
+                                + " member and client. etcd reads a CA only at its start, so then restart one member"
+                                + " after the other.",
+                        ca.inspection())));
+        if (!leaves.isEmpty()) {
+            cures.add(ofLeaves(member, leaves));
+        }
+        return cures;
+    }
+
+    private static Cure ofLeaves(Patient member, List<UsedCertificate> old) {
+        var host = member.host();
+        var issuer = old.getFirst().chain().map(CertificateChain::issuer).orElse("");
+        var kubeadm = old.stream().allMatch(used -> used.name().startsWith(KUBEADM_FOLDER));
+        if (kubeadm || (!old.getFirst().isFile() && issuer.equals("CN=etcd-ca"))) {
+            var lines = new ArrayList<String>();
+            old.forEach(used -> used.kubeadmName().ifPresent(name -> lines.add("kubeadm certs renew " + name)));
+            lines.add("kubeadm certs check-expiration");
+            return new Cure.ByHand(
+                    (kubeadm ? "Renew on " : "If kubeadm made this node, renew on ") + host + " as root. etcd needs no"
+                            + " restart. The last line shows what else of Kubernetes is due.",
+                    lines);
+        }
+        return Distribution.signing(issuer)
+                .map(owner -> new Cure.ByHand(
+                        owner.word() + " manages etcd's certificates. Rotate them on " + host + " as its manual says."))
+                .orElseGet(() -> new Cure.ByHand(
+                        "Have the same CA sign a new certificate for the same names and usages, and put it and its key"
+                                + " in place on " + host + ". etcd needs no restart.",
+                        old.stream()
+                                .flatMap(used -> used.inspection().stream())
+                                .distinct()
+                                .toList()));
+    }
+
+    /// If the bot's certificate has expired and a member still answers, then only until the next full handshake.
+    private static Optional<Finding> own(ClusterState seen) {
+        var own = BotCertificates.credentials(seen);
+        var identity = own.identity()
+                .flatMap(mine -> mine.certificate()
+                        .content()
+                        .map(CertificateChain::until)
+                        .filter(until -> isSoon(until, seen)
+                                || (until.isBefore(seen.at())
+                                        && !seen.answered().isEmpty()))
+                        .map(until -> EXPIRING.at(
+                                        new Subject.Bot(),
+                                        "My own certificate "
+                                                + mine.certificate().path()
+                                                + (until.isBefore(seen.at()) ? " expired on " : " will expire on ")
+                                                + Utc.day(until) + ".")
+                                .curedBy(BotCertificates.renewal(mine, seen))));
+        return identity.or(() -> own.authority()
+                .flatMap(file -> file.content()
+                        .flatMap(bundle -> bundle.each().stream()
+                                .map(CertificateChain::until)
+                                .max(Instant::compareTo))
+                        .filter(until -> isSoon(until, seen))
+                        .map(until -> EXPIRING.at(
+                                        new Subject.Bot(),
+                                        "The authority in my file " + file.path() + " will expire on " + Utc.day(until)
+                                                + ".")
+                                .curedBy(new Cure.ByHand(
+                                        "Renew the cluster's CA on the members, and copy it to that file.")))));
+    }
+
+    private static boolean isSoon(Instant until, ClusterState seen) {
+        return !until.isBefore(seen.at()) && until.isBefore(seen.at().plus(SOON));
+    }
+
+    private static List<UsedCertificate> where(Collection<UsedCertificate> all, Predicate<Symptoms.Certificate> test) {
+        return all.stream().filter(used -> test.test(used.facts())).toList();
+    }
+
+    private static String names(List<UsedCertificate> some) {
+        return Figures.list(some.stream().map(UsedCertificate::name).distinct().toList());
+    }
+
+    private static Instant first(List<UsedCertificate> some) {
+        return some.stream()
+                .map(used -> used.facts().until())
+                .min(Instant::compareTo)
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,242 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Certificates that are in date, and still do not fit: their names, their authority or their usage.
+final class CertificateFit implements Detector {
+    static final Code NAMES = new Code(
+            "certificate-wrong-names",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate is valid for ..., not ...`",
+            "A member's certificate does not name the address at which it is dialed.",
+            "Have one signed that names it.");
+    static final Code AUTHORITY = new Code(
+            "certificate-wrong-authority",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate signed by unknown authority`, or `tls: bad certificate`.",
+            "One member's certificate or CA file is from another authority than the cluster's.",
+            "Have the cluster's CA sign its certificate, or give it the cluster's CA file.");
+    static final Code USAGE = new Code(
+            "certificate-lacks-usage",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "`x509: certificate specifies an incompatible key usage`",
+            "A member uses its certificate as a server and as a client, and it allows only one of the two.",
+            "Have one signed with serverAuth and clientAuth.");
+
+    /// Of a larger bundle, such as the system's, only the beginning is read.
+    private static final int WHOLE_BUNDLE = 6;
+
+    private static final Pattern WRONG_USAGE = Pattern.compile("incompatible key usage");
+    private static final Pattern COMPLAINT = Pattern.compile("x509: |tls: .*certificate");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(NAMES, AUTHORITY, USAGE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return Patient.all(seen).stream()
+                .flatMap(member -> Stream.concat(
+                        peerNames(member)
+                                .or(() -> peerAuthority(member))
+                                .or(() -> peerUsage(member))
+                                .map(found -> betweenMembers(found, member))
+                                .stream(),
+                        clientPort(member).or(() -> gateway(member)).stream()))
+                .toList();
+    }
+
+    private static Finding betweenMembers(Finding found, Patient member) {
+        return found.shownBy(Patient.last(member.logged(COMPLAINT)))
+                .as(member.serves() ? Severity.WARNING : Severity.CRITICAL)
+                .meaning(
+                        member.serves()
+                                ? "Open connections between the members go on, and new ones fail. Do not restart a"
+                                        + " member now."
+                                : "It cannot talk to the other members. A new member with the same files would fail"
+                                        + " too.");
+    }
+
+    private static Optional<Finding> peerNames(Patient member) {
+        var dialed = UsedCertificate.peerUrl(member)
+                .map(Url::host)
+                .orElse(member.host().value());
+        // With DNS discovery the members check the domain instead.
+        if (member.unit().flatMap(unit -> unit.setting("ETCD_DISCOVERY_SRV")).isPresent()) {
+            return Optional.empty();
+        }
+        return used(member, Role.PEER)
+                .filter(peer -> !peer.facts().names().isEmpty()
+                        && !peer.chain()
+                                .map(chain -> chain.isFor(dialed))
+                                .orElseGet(() -> peer.facts().isFor(dialed) || dialed.contains(":")))
+                .map(peer -> wrongNames(member, peer, dialed));
+    }
+
+    private static Finding wrongNames(Patient member, UsedCertificate used, String dialed) {
+        var names = used.facts().names().isEmpty()
+                ? "no address"
+                : Figures.foreign(String.join(", ", used.facts().names()));
+        return NAMES.on(member.host(), about(member, used) + " is for " + names + " and not for " + dialed + ".")
+                .curedBy(signAnew(member, used, "that also names " + dialed));
+    }
+
+    private static Optional<Finding> peerAuthority(Patient member) {
+        var others = member.others().stream()
+                .filter(other -> takes(other, other).orElse(false))
+                .toList();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        var witness = others.getFirst();
+        var theirs = used(witness, Role.PEER_CA).orElseThrow().name() + " of " + witness.host();
+        if (others.stream().noneMatch(other -> takes(other, member).orElse(true))) {
+            return used(member, Role.PEER)
+                    .map(peer -> AUTHORITY
+                            .on(
+                                    member.host(),
+                                    about(member, peer) + " is not signed by the CA that the other members trust.")
+                            .shownBy(Clue.read(
+                                    member.seen().at(),
+                                    "Its issuer is " + issuer(peer) + ", and " + theirs + " has not signed it."))
+                            .curedBy(signAnew(member, peer, "for " + member.host())));
+        }
+        if (others.stream().noneMatch(other -> takes(member, other).orElse(true))) {
+            return used(member, Role.PEER_CA)
+                    .map(ca -> AUTHORITY
+                            .on(member.host(), about(member, ca) + " is not the CA of the other members.")
+                            .curedBy(new Cure.ByHand("Copy " + theirs + " to " + ca.name() + " on " + member.host()
+                                    + ". Then restart etcd there: it reads a CA only at its start.")));
+        }
+        return Optional.empty();
+    }
+
+    /// Whether the CA file of one member has signed the peer certificate of another; empty if one was not read.
+    private static Optional<Boolean> takes(Patient judge, Patient member) {
+        return used(judge, Role.PEER_CA)
+                .flatMap(UsedCertificate::chain)
+                .filter(bundle -> bundle.all().size() <= WHOLE_BUNDLE)
+                .flatMap(ca ->
+                        used(member, Role.PEER).flatMap(UsedCertificate::chain).map(chain -> chain.isSignedBy(ca)));
+    }
+
+    private static Optional<Finding> peerUsage(Patient member) {
+        var hasAnother = member.unit()
+                .flatMap(unit -> unit.setting("ETCD_PEER_CLIENT_CERT_FILE")
+                        .or(() -> unit.configFile()
+                                .map(file -> file.settings().get("peer-transport-security.client-cert-file"))))
+                .isPresent();
+        var asClient = used(member, Role.PEER_CA).isPresent() && !hasAnother;
+        return used(member, Role.PEER)
+                .flatMap(peer -> peer.chain()
+                        .filter(chain -> !chain.servesServer() || (asClient && !chain.servesClient()))
+                        .map(chain -> lacking(member, peer, chain.servesServer() ? "clientAuth" : "serverAuth")));
+    }
+
+    /// etcd's JSON gateway dials etcd itself, and shows the server's certificate as a client.
+    private static Optional<Finding> gateway(Patient member) {
+        var lines = member.logged(WRONG_USAGE);
+        return used(member, Role.SERVER)
+                .filter(server -> !lines.isEmpty()
+                        && server.chain().filter(chain -> !chain.servesClient()).isPresent())
+                .map(server -> lacking(member, server, "clientAuth")
+                        .as(Severity.WARNING)
+                        .shownBy(Patient.last(lines))
+                        .meaning("Clients of etcd's JSON gateway fail, such as Patroni. gRPC clients work."));
+    }
+
+    private static Finding lacking(Patient member, UsedCertificate used, String usage) {
+        return USAGE.on(member.host(), about(member, used) + " lacks the usage " + usage + ".")
+                .curedBy(signAnew(member, used, "with the usages serverAuth and clientAuth"));
+    }
+
+    /// Explains why the bot fails at this member's client port.
+    private static Optional<Finding> clientPort(Patient member) {
+        if (!member.isSilent(EndpointView.Silence.TLS) || !(member.vitals().clientPort() instanceof Contact.Tls tls)) {
+            return Optional.empty();
+        }
+        var server = used(member, Role.SERVER)
+                .filter(file -> file.chain()
+                        .filter(chain -> chain.leaf().equals(tls.shown().leaf()))
+                        .isPresent())
+                .or(() -> UsedCertificate.shown(tls, Role.SERVER))
+                .orElseThrow();
+        var ca = member.vitals().credentials().authority().flatMap(Credentials.Pem::content);
+        var othersFit = member.others().stream().anyMatch(Patient::answers);
+        Optional<Finding> found = Optional.empty();
+        if (ca.isPresent() && !tls.shown().isSignedBy(ca.get())) {
+            found = Optional.of(AUTHORITY
+                            .on(
+                                    member.host(),
+                                    about(member, server)
+                                            + " is not signed by the CA that has signed those of the other members.")
+                            .shownBy(Clue.read(member.seen().at(), "Its issuer is " + issuer(server) + "."))
+                            .curedBy(signAnew(member, server, "for " + member.host())))
+                    .filter(_ -> othersFit);
+        } else if (!tls.shown().isFor(tls.dialed())) {
+            found = Optional.of(wrongNames(member, server, tls.dialed())
+                    .curedBy(new Cure.ByHand(
+                            "Or write one of the names that it has into my endpoints, and restart me.")));
+        } else if (!tls.shown().servesServer()) {
+            found = Optional.of(lacking(member, server, "serverAuth"));
+        } else if (tls.refusesUs() && othersFit) {
+            found = Optional.of(AUTHORITY
+                    .on(member.host(), member.host() + " refuses my certificate, which the other members take.")
+                    .shownBy(Patient.last(member.logged(COMPLAINT)))
+                    .curedBy(new Cure.ByHand("Compare "
+                            + used(member, Role.CLIENT_CA)
+                                    .map(UsedCertificate::name)
+                                    .orElse("the --trusted-ca-file")
+                            + " on " + member.host() + " with that of the others, and check its clock. etcd reads a CA"
+                            + " only at its start.")));
+        }
+        return found.map(one -> one.meaning("Clients like me cannot connect there. The member itself may be well."));
+    }
+
+    private static Cure signAnew(Patient member, UsedCertificate used, String how) {
+        var kubeadm = member.unit()
+                .filter(HostView.UnitFacts::isPod)
+                .flatMap(_ -> used.kubeadmName())
+                .map(name -> " With kubeadm, move both files away and run \"kubeadm init phase certs " + name
+                        + "\" with the node's --config; a renewal would keep the old names.")
+                .orElse("");
+        return new Cure.ByHand(
+                "Have the cluster's CA sign a certificate " + how + ", and put it and its key in place on "
+                        + member.host() + ". etcd needs no restart." + kubeadm,
+                used.inspection());
+    }
+
+    private static String about(Patient member, UsedCertificate used) {
+        return "On " + member.host() + ", " + (used.isFile() ? "the certificate " : "") + used.name();
+    }
+
+    private static String issuer(UsedCertificate used) {
+        return Figures.foreign(used.chain().map(CertificateChain::issuer).orElse(""));
+    }
+
+    private static Optional<UsedCertificate> used(Patient member, Role role) {
+        return Optional.ofNullable(UsedCertificate.of(member).get(role));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Cure;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Elections that nobody asked for, and how to take the lead from a member that ails.
+record Leadership(ClusterState seen) {
+    static final Duration SPAN = Duration.ofMinutes(15);
+
+    private static final Pattern ELECTED =
+            Pattern.compile("(?:elected leader \\w+|changed leader from \\w+ to \\w+) at term (\\d{1,18})");
+    private static final Pattern HANDED_OVER =
+            Pattern.compile("\\[term (\\d{1,18})\\] (?:received MsgTimeoutNow|starts to transfer leadership)");
+
+    /// Returns how many elections there were lately, at least. A restart or a plan hands the lead over, which the log
+    /// tells apart and the metrics do not.
+    long elections() {
+        var handedOver = terms(HANDED_OVER);
+        var logged = terms(ELECTED).stream()
+                .filter(term -> !handedOver.contains(term - 1))
+                .count();
+        var counted =
+                Patient.all(seen).stream().mapToLong(Leadership::counted).max().orElse(0);
+        return Math.max(logged, counted - handedOver.size());
+    }
+
+    /// The counter begins at the member's start, and counts the first leader that it sees.
+    private static long counted(Patient member) {
+        var young = member.vitals()
+                .latest()
+                .flatMap(Metrics::started)
+                .filter(started -> started.isAfter(member.hostTime().minus(SPAN)))
+                .isPresent();
+        return young ? member.now(Metric.LEADER_CHANGES).orElse(0L) - 1 : member.gained(Metric.LEADER_CHANGES);
+    }
+
+    List<Clue> lastElection() {
+        return Patient.last(
+                lines(ELECTED).sorted(Comparator.comparing(LogLine::at)).toList());
+    }
+
+    private Set<Long> terms(Pattern pattern) {
+        return lines(pattern)
+                .flatMap(line -> pattern.matcher(line.text()).results())
+                .map(found -> Long.parseLong(found.group(1)))
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<LogLine> lines(Pattern pattern) {
+        return Patient.all(seen).stream().flatMap(member -> member.logged(pattern, SPAN).stream());
+    }
+
+    /// Returns a sentence that begins with a space, or nothing if the leader is steady.
+    String unrest() {
+        var elections = elections();
+        return elections < 2
+                ? ""
+                : " There were " + elections + " leader elections in the last " + SPAN.toMinutes() + " minutes.";
+    }
+
+    /// Offers to move the lead if this member has it and another is well.
+    static List<Cure> awayFrom(Patient ailing) {
+        return ailing.others().stream()
+                .filter(other -> ailing.leads() && other.serves() && !SlowDisk.ails(other) && !StarvedCpu.ails(other))
+                .min(Comparator.comparing(other -> other.vitals()
+                        .latest()
+                        .map(sample -> sample.timesOf(Metric.WAL_FSYNC).mostExceed())
+                        .orElse(SPAN)))
+                .<Cure>map(other -> new Cure.Command(
+                        "Move the lead to a member that is well. Writes then no longer wait for " + ailing.host() + ".",
+                        "move leader to " + other.host()))
+                .stream()
+                .toList();
+    }
+}

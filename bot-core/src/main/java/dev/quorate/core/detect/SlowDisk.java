@@ -1,0 +1,151 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Histogram;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A disk that stalls or is slow throughout. The limits lie far above the 10 ms that etcd recommends: a busy disk that
+/// merely misses those is no incident.
+final class SlowDisk implements Detector {
+    static final Code SLOW = new Code(
+            "disk-slow",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Writes are slow or time out, leaders come and go, the log says `slow fdatasync`.",
+            "The disk takes too long to sync.",
+            "`move leader` away from it. Then stop what else uses the disk, or give etcd a faster one.");
+
+    private static final Pattern STALLED = Pattern.compile("slow fdatasync|sync duration of");
+    private static final Duration STALL = Duration.ofSeconds(1);
+    private static final Duration TOO_SLOW = Duration.ofMillis(128);
+    private static final Duration NOTICEABLE = Duration.ofMillis(32);
+    private static final int REPEATED = 3;
+    private static final int ENOUGH_SYNCS = 5;
+    private static final int TIMES_THE_OTHERS = 16;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(SLOW);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return Patient.all(seen).stream()
+                .filter(SlowDisk::ails)
+                .map(SlowDisk::finding)
+                .toList();
+    }
+
+    static boolean ails(Patient member) {
+        return member.runs() && !evidence(member).isEmpty();
+    }
+
+    private static Finding finding(Patient member) {
+        var seen = member.seen();
+        var slow = Patient.all(seen).stream().filter(SlowDisk::ails).count();
+        var most = 2 * slow >= seen.endpoints().size();
+        return SLOW.on(member.host(), "The disk of " + member.host() + " is slow: etcd waits for fsync.")
+                .as(seen.health() instanceof ClusterHealth.Clear ? Severity.WARNING : Severity.CRITICAL)
+                .shownBy(evidence(member))
+                .meaning((most || member.leads() ? "Writes are slow or time out." : "Clients of this member wait.")
+                        + new Leadership(seen).unrest()
+                        + (slow > 1 ? " Several members have this, so they may share their storage." : "")
+                        + " It may seem down while it waits. A replacement, a recovery or a defragmentation would only"
+                        + " add load.")
+                .curedBy(Leadership.awayFrom(member))
+                .curedBy(new Cure.ByHand(
+                        "On " + member.host() + ", find what else uses the disk, and check the volume's IOPS limit. If"
+                                + " nothing does, etcd needs a faster disk.",
+                        "cat /proc/pressure/io",
+                        "iostat -dx 2 3"))
+                .curedBy(
+                        most
+                                ? List.of(new Cure.ByHand("Until then, elections get rarer if you raise "
+                                        + member.setting("election-timeout") + " to 5000 on every member."))
+                                : List.of());
+    }
+
+    private static List<Clue> evidence(Patient member) {
+        var clues = new ArrayList<Clue>();
+        var lines = member.logged(STALLED);
+        stalls(member, lines)
+                .or(() -> slow(member, Metric.WAL_FSYNC, "fsyncs of its log"))
+                .or(() -> slow(member, Metric.BACKEND_COMMIT, "commits of its database"))
+                .ifPresent(text -> {
+                    clues.addAll(Patient.last(lines));
+                    clues.add(member.measured(text));
+                });
+        return clues;
+    }
+
+    /// The counters go back to the start, so stalls in them count only if something shows that they go on.
+    private static Optional<String> stalls(Patient member, List<LogLine> lines) {
+        if (lines.size() >= REPEATED) {
+            return Optional.of(
+                    lines.size() + " fsyncs took over 1 s in the last " + Patient.LATELY.toMinutes() + " minutes.");
+        }
+        var stalledNow = member.vitals()
+                .gained()
+                .filter(gain -> gain.timesOf(Metric.WAL_FSYNC).slowerThan(STALL) > 0)
+                .isPresent();
+        return member.vitals()
+                .latest()
+                .map(sample -> sample.timesOf(Metric.WAL_FSYNC))
+                .filter(all -> all.slowerThan(STALL) >= REPEATED
+                        && (stalledNow || (!member.serves() && 100 * all.slowerThan(STALL) >= all.count())))
+                .map(all -> Figures.count(all.slowerThan(STALL)) + " of " + Figures.count(all.count())
+                        + " fsyncs since its start took over 1 s" + (stalledNow ? ", the last one just now." : "."));
+    }
+
+    private static Optional<String> slow(Patient member, Metric metric, String what) {
+        var recent = recent(member, metric);
+        var times = recent.or(() -> member.vitals()
+                .latest()
+                .map(sample -> sample.timesOf(metric))
+                .filter(all -> all.count() >= 4 * ENOUGH_SYNCS));
+        if (times.isEmpty()) {
+            return Optional.empty();
+        }
+        var usual = times.get().mostExceed();
+        var text = "Most " + what + " took over " + Figures.time(usual)
+                + (recent.isPresent() ? " in the last " + member.window() : " since its start") + ".";
+        // A commit writes much more than a sync of the log does.
+        if (usual.compareTo(metric == Metric.WAL_FSYNC ? TOO_SLOW : TOO_SLOW.multipliedBy(4)) >= 0) {
+            return Optional.of(text);
+        }
+        var others = member.others().stream()
+                .flatMap(other -> recent(other, metric).stream())
+                .toList();
+        var standsOut = recent.isPresent()
+                && metric == Metric.WAL_FSYNC
+                && usual.compareTo(NOTICEABLE) >= 0
+                && !others.isEmpty()
+                && others.stream()
+                        .allMatch(other -> other.mostExceed()
+                                        .multipliedBy(TIMES_THE_OTHERS)
+                                        .compareTo(usual)
+                                <= 0);
+        return standsOut ? Optional.of(text + " The other members are many times faster.") : Optional.empty();
+    }
+
+    private static Optional<Histogram> recent(Patient member, Metric metric) {
+        return member.vitals()
+                .gained()
+                .map(gain -> gain.timesOf(metric))
+                .filter(times -> times.count() >= ENOUGH_SYNCS);
+    }
+}

@@ -1,0 +1,157 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Histogram;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The way between two members that both answer is slow, or loses messages.
+final class SlowNetwork implements Detector {
+    static final Code SLOW = new Code(
+            "network-slow",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Quorum reads and writes are slow, and streams between two members break.",
+            "The network between them is slow, or loses packets.",
+            "Repair the link. The election timeout has to be at least ten round trips.");
+
+    private static final Pattern DROPPED = Pattern.compile("since (?:streamMsg's |pipeline's )?sending buffer is full");
+    private static final Pattern LOST = Pattern.compile("lost (?:the )?TCP streaming connection");
+
+    /// One break, as at a restart, ends four streams.
+    private static final int SEVERAL_BREAKS = 10;
+
+    private static final int ROUND_TRIPS_PER_TIMEOUT = 10;
+    private static final Duration JUST_NOW = Duration.ofMinutes(1);
+
+    @Override
+    public List<Code> codes() {
+        return List.of(SLOW);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        // A member that stalls answers its peers late too.
+        var members = Patient.all(seen).stream()
+                .filter(member -> member.answers() && !SlowDisk.ails(member) && !StarvedCpu.ails(member))
+                .toList();
+        var links = new ArrayList<Link>();
+        for (var at = 0; at < members.size(); at++) {
+            var one = members.get(at);
+            for (var other : members.subList(at + 1, members.size())) {
+                evidence(one, other)
+                        .or(() -> evidence(other, one))
+                        .ifPresent(clue -> links.add(new Link(one, other, clue)));
+            }
+        }
+        return links.isEmpty() ? List.of() : List.of(finding(links, members));
+    }
+
+    private record Link(Patient one, Patient other, Clue clue) {
+        List<Patient> ends() {
+            return List.of(one, other);
+        }
+    }
+
+    private static Finding finding(List<Link> links, List<Patient> members) {
+        var first = links.getFirst();
+        var common = members.stream()
+                .filter(member -> links.size() > 1
+                        && links.stream().allMatch(link -> link.ends().contains(member)))
+                .findFirst();
+        var summary = "The network is slow or loses packets "
+                + Figures.list(links.stream()
+                        .map(link -> "between " + link.one().host() + " and "
+                                + link.other().host())
+                        .toList())
+                + ".";
+        return common.map(member -> SLOW.on(member.host(), summary).curedBy(Leadership.awayFrom(member)))
+                .orElseGet(() -> SLOW.inCluster(summary))
+                .shownBy(links.stream().map(Link::clue).limit(3).toList())
+                .meaning("Writes and quorum reads that cross it wait."
+                        + new Leadership(first.one().seen()).unrest())
+                .curedBy(new Cure.ByHand(
+                        "Measure it from " + first.one().host() + ". If ping is quick, one of the two is short of CPU"
+                                + " instead. If the distance is meant, raise "
+                                + first.one().setting("election-timeout")
+                                + " on every member to ten round trips or more.",
+                        "ping -c 20 " + first.other().host()));
+    }
+
+    private static Optional<Clue> evidence(Patient from, Patient to) {
+        var peer = to.id().orElseThrow();
+        return roundTrips(from, to, peer).or(() -> breaks(from, to, peer));
+    }
+
+    /// etcd measures a round trip only every 30 s, so few windows have one.
+    private static Optional<Clue> roundTrips(Patient from, Patient to, MemberId peer) {
+        var limit = electionTimeout(from).dividedBy(ROUND_TRIPS_PER_TIMEOUT);
+        var all = from.vitals().latest().map(sample -> sample.timesOf(Metric.ROUND_TRIP, peer));
+        var recent = from.vitals()
+                .gained()
+                .map(gain -> gain.timesOf(Metric.ROUND_TRIP, peer))
+                .filter(times -> times.count() > 0);
+        var slow = all.map(times -> times.slowerThan(limit)).orElse(0L);
+        // Under a limit that is this tight, only what goes on or is the rule counts.
+        var counts = recent.map(times -> times.slowerThan(limit) > 0)
+                .orElseGet(() -> 2 * slow >= all.map(Histogram::count).orElse(0L));
+        return slow >= 3 && counts
+                ? Optional.of(from.measured(Figures.count(slow) + " of "
+                        + Figures.count(all.orElseThrow().count()) + " round trips from " + from.host() + " to "
+                        + to.host() + " took over " + Figures.time(limit) + "."))
+                : Optional.empty();
+    }
+
+    /// Lines from before the peer's start tell of its restart, and nothing of the network.
+    private static Optional<Clue> breaks(Patient from, Patient to, MemberId peer) {
+        var settled = Stream.of(from, to)
+                .map(member -> member.vitals()
+                        .latest()
+                        .flatMap(Metrics::started)
+                        .map(at -> at.plusSeconds(15))
+                        .orElse(Instant.MAX))
+                .max(Instant::compareTo)
+                .orElseThrow();
+        Predicate<LogLine> counts =
+                line -> line.at().isAfter(settled) && line.text().contains(peer.hex());
+        return Stream.of(from.logged(DROPPED, JUST_NOW), from.logged(LOST))
+                .map(lines -> lines.stream().filter(counts).toList())
+                .filter(lines -> lines.size() >= SEVERAL_BREAKS)
+                .findFirst()
+                .map(lines -> Clue.logged(lines.getLast()))
+                .or(() -> from.vitals()
+                        .gained()
+                        .flatMap(gain -> gain.of(Metric.SEND_FAILURES, peer))
+                        .filter(failed -> failed >= SEVERAL_BREAKS
+                                && from.serves()
+                                && to.serves()
+                                && settled.isBefore(from.hostTime()))
+                        .map(failed -> from.measured(failed + " messages from " + from.host() + " to " + to.host()
+                                + " were lost in the last " + from.window() + ".")));
+    }
+
+    private static Duration electionTimeout(Patient member) {
+        return Duration.ofMillis(member.unit()
+                .flatMap(unit -> unit.setting("ETCD_ELECTION_TIMEOUT"))
+                .filter(value -> value.matches("\\d{4,5}"))
+                .map(Long::parseLong)
+                .orElse(1000L));
+    }
+}

@@ -1,0 +1,94 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// A file was renewed, and the running etcd still has what was in it before.
+final class StaleCertificates implements Detector {
+    static final Code STALE = new Code(
+            "certificate-not-reloaded",
+            Layer.PROCESS,
+            Severity.WARNING,
+            "Certificates are refused although the files are right.",
+            "etcd reads a CA file only at its start. A container does not see a file that was replaced under its"
+                    + " mount.",
+            "`restart member`, one after the other.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(STALE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var allServe = Patient.all(seen).stream().allMatch(Patient::serves);
+        return Patient.all(seen).stream()
+                .flatMap(member -> authority(member)
+                        .or(() -> leaf(member))
+                        .map(why -> finding(member, why).as(allServe ? Severity.NOTE : Severity.WARNING))
+                        .stream())
+                .toList();
+    }
+
+    private static Finding finding(Patient member, String summary) {
+        var check = "First see that its CA files trust the certificates of all members and clients. ";
+        return STALE.on(member.host(), summary)
+                .meaning("Until a restart, etcd goes by the old file.")
+                .curedBy(
+                        member.serves()
+                                ? new Cure.Command(check + "Then restart it.", "restart member " + member.host())
+                                : new Cure.ByHand(check + "Then restart etcd on " + member.host()
+                                        + ", and no other member meanwhile."));
+    }
+
+    private static Optional<String> authority(Patient member) {
+        var started = member.seen()
+                .exam()
+                .of(member.host())
+                .flatMap(HostExam::process)
+                .map(HostExam.EtcdProcess::started);
+        var named = member.vitals().clientPort() instanceof Contact.Tls tls ? tls.authorities() : List.<String>of();
+        return UsedCertificate.of(member).values().stream()
+                .filter(UsedCertificate::isAuthority)
+                .filter(ca -> ca.chain().stream()
+                        .flatMap(bundle -> bundle.each().stream())
+                        .anyMatch(one -> started.filter(at -> isMadeAfter(one, at, member))
+                                        .isPresent()
+                                || (ca.role() == Role.CLIENT_CA && !named.isEmpty() && !named.contains(one.subject()))))
+                .findFirst()
+                .map(ca -> "etcd on " + member.host() + " has not read the new CA in " + ca.name() + ".");
+    }
+
+    /// The margin is for the clock of whoever signed it.
+    private static boolean isMadeAfter(CertificateChain authority, Instant started, Patient member) {
+        return authority.from().isAfter(started.plusSeconds(5))
+                && authority.from().isBefore(member.hostTime());
+    }
+
+    private static Optional<String> leaf(Patient member) {
+        return member.vitals().clientPort() instanceof Contact.Tls tls
+                ? Optional.ofNullable(UsedCertificate.of(member).get(Role.SERVER))
+                        .filter(file -> file.facts().until().isAfter(tls.shown().until())
+                                && file.chain()
+                                        .filter(chain -> chain.subject()
+                                                .equals(tls.shown().subject()))
+                                        .isPresent())
+                        .map(file -> file.name() + " on " + member.host() + " was renewed, but etcd still shows the"
+                                + " certificate that is valid until "
+                                + Utc.day(tls.shown().until()) + ".")
+                : Optional.empty();
+    }
+}

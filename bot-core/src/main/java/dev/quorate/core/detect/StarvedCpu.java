@@ -1,0 +1,133 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// etcd does not get the CPU when it needs it.
+final class StarvedCpu implements Detector {
+    static final Code STARVED = new Code(
+            "cpu-starved",
+            Layer.LOAD,
+            Severity.WARNING,
+            "Everything is slow, and the log says `failed to send out heartbeat on time` although fsync is quick.",
+            "etcd is throttled by its CPU limit, or other work takes the host's CPU.",
+            "`move leader` away from it. Then lift the limit, or move the other work.");
+
+    private static final Pattern LATE = Pattern.compile("failed to send out heartbeat on time");
+    private static final Duration JUST_NOW = Duration.ofMinutes(1);
+
+    /// Each late beat counts once for each follower. A busy host misses a few, and nothing comes of it.
+    private static final int LATE_IN_A_MINUTE = 40;
+
+    private static final int LATE_BETWEEN_SAMPLES = 10;
+    private static final int ENOUGH_PERIODS = 50;
+
+    @Override
+    public List<Code> codes() {
+        return List.of(STARVED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return Patient.all(seen).stream()
+                .filter(StarvedCpu::ails)
+                .map(StarvedCpu::finding)
+                .toList();
+    }
+
+    /// etcd blames the disk for a late heartbeat whatever the cause, so the disk is asked first.
+    static boolean ails(Patient member) {
+        return member.runs()
+                && (throttling(member).isPresent() || (lateBeats(member).isPresent() && !SlowDisk.ails(member)));
+    }
+
+    private static Finding finding(Patient member) {
+        var host = member.host();
+        var throttling = throttling(member);
+        var diskIsQuick = member.vitals()
+                .gained()
+                .map(gain -> gain.timesOf(Metric.WAL_FSYNC))
+                .filter(times -> times.count() > 0 && times.slowerThan(Duration.ofMillis(128)) == 0)
+                .isPresent();
+        var summary = throttling.isPresent()
+                ? "etcd on " + host + " is throttled by its CPU limit."
+                : diskIsQuick
+                        ? "etcd on " + host + " gets too little CPU: its heartbeats are late, and its disk is quick."
+                        : "etcd on " + host
+                                + " sends its heartbeats late. Either it gets too little CPU, or its disk is slow.";
+        return STARVED.on(host, summary)
+                .shownBy(throttling.stream()
+                        .map(limit -> Clue.read(
+                                member.seen().at(),
+                                String.format(
+                                        Locale.ROOT,
+                                        "It has used up its limit of %.2f CPUs in %d%% of the scheduler's periods.",
+                                        limit.cpus(),
+                                        100 * limit.throttledPeriods() / limit.periods())))
+                        .toList())
+                .shownBy(Patient.last(member.logged(LATE)))
+                .shownBy(lateBeats(member).map(member::measured).stream().toList())
+                .meaning("Its requests are slow, and it may seem down." + new Leadership(member.seen()).unrest())
+                .curedBy(Leadership.awayFrom(member))
+                .curedBy(
+                        throttling.isPresent()
+                                ? lifting(member)
+                                : new Cure.ByHand(
+                                        "On " + host
+                                                + ", see which of the two is under pressure, and who uses the CPU. A"
+                                                + " high \"st\" in top means that the hypervisor takes it.",
+                                        "grep some /proc/pressure/cpu /proc/pressure/io",
+                                        "top -b -n 1 | head -n 15"));
+    }
+
+    private static Cure lifting(Patient member) {
+        var unit = member.unit();
+        if (unit.isPresent() && !unit.get().isPod() && unit.get().container().isEmpty()) {
+            return new Cure.ByHand(
+                    "Lift the limit on " + member.host() + ". That needs no restart.",
+                    "systemctl set-property " + Figures.shell(unit.get().name()) + " CPUQuota=");
+        }
+        return new Cure.ByHand(
+                unit.filter(HostView.UnitFacts::isPod).isPresent()
+                        ? "Take resources.limits.cpu out of " + Container.MANIFEST + " on " + member.host()
+                                + ". That restarts etcd, so do it while the other members are well."
+                        : "Raise the CPU limit of etcd's container on " + member.host() + ".");
+    }
+
+    private static Optional<HostExam.Throttling> throttling(Patient member) {
+        var suffers = !member.serves() || lateBeats(member).isPresent();
+        return member.seen()
+                .exam()
+                .of(member.host())
+                .flatMap(HostExam::process)
+                .flatMap(HostExam.EtcdProcess::throttling)
+                .filter(limit -> limit.periods() >= ENOUGH_PERIODS
+                        && (suffers ? 4 : 2) * limit.throttledPeriods() >= limit.periods());
+    }
+
+    private static Optional<String> lateBeats(Patient member) {
+        var gained = member.gained(Metric.LATE_HEARTBEATS);
+        if (gained >= LATE_BETWEEN_SAMPLES) {
+            return Optional.of(gained + " heartbeats were late in the last " + member.window() + ".");
+        }
+        var logged = member.logged(LATE, JUST_NOW).size();
+        return logged >= LATE_IN_A_MINUTE
+                ? Optional.of(logged + " heartbeats were late in the last minute.")
+                : Optional.empty();
+    }
+}

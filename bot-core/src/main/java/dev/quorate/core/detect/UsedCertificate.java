@@ -1,0 +1,101 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.cluster.Url;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// A certificate that a member uses, known from a file on its host or from a handshake.
+///
+/// - `name`: the path, or words for the port that showed it
+record UsedCertificate(Role role, String name, boolean isFile, Symptoms.Certificate facts) {
+
+    /// Returns them by their role. Files come first, because a cure has to name them.
+    static Map<Role, UsedCertificate> of(Patient member) {
+        var found = new EnumMap<Role, UsedCertificate>(Role.class);
+        shown(member.vitals().clientPort(), Role.SERVER).ifPresent(used -> found.put(Role.SERVER, used));
+        // With `--peer-auto-tls` each member signs its own, and nobody checks it.
+        shown(member.vitals().peerPort(), Role.PEER)
+                .filter(used -> used.chain()
+                        .filter(chain -> chain.issuer().equals(chain.subject()))
+                        .isEmpty())
+                .ifPresent(used -> found.put(Role.PEER, used));
+        member.seen()
+                .facts(member.host())
+                .flatMap(facts -> facts.symptoms().certificate())
+                .ifPresent(file -> found.put(Role.PEER, new UsedCertificate(Role.PEER, file.path(), true, file)));
+        member.seen()
+                .exam()
+                .of(member.host())
+                .ifPresent(exam -> exam.certificates()
+                        .forEach((role, file) -> found.put(role, new UsedCertificate(role, file.path(), true, file))));
+        if (peerUrl(member).filter(url -> url.scheme().equals("http")).isPresent()) {
+            found.keySet().removeAll(Set.of(Role.PEER, Role.PEER_CA));
+        }
+        if (member.view().endpoint().scheme().equals("http")
+                && !(member.vitals().clientPort() instanceof Contact.Tls)) {
+            found.keySet().retainAll(Set.of(Role.PEER, Role.PEER_CA));
+        }
+        return found;
+    }
+
+    static Optional<UsedCertificate> shown(Contact contact, Role role) {
+        if (!(contact instanceof Contact.Tls tls)) {
+            return Optional.empty();
+        }
+        var chain = tls.shown();
+        var name = "the certificate of its "
+                + (role == Role.PEER ? "peer port (--peer-cert-file)" : "client port (--cert-file)");
+        var facts = new Symptoms.Certificate(
+                "", chain.from(), chain.until(), new TreeSet<>(chain.names()), Optional.of(chain));
+        return Optional.of(new UsedCertificate(role, name, false, facts));
+    }
+
+    /// The URL at which the others dial this member.
+    static Optional<Url> peerUrl(Patient member) {
+        var listed = member.seen().health() instanceof ClusterHealth.Clear clear
+                ? member.id()
+                        .flatMap(clear::member)
+                        .flatMap(entry -> entry.peerUrls().stream().findFirst())
+                : Optional.<Url>empty();
+        return member.unit()
+                .flatMap(unit -> unit.setting("ETCD_INITIAL_ADVERTISE_PEER_URLS"))
+                .flatMap(urls -> Url.parse(urls.split(",", 2)[0]))
+                .or(() -> listed);
+    }
+
+    Optional<CertificateChain> chain() {
+        return facts.file();
+    }
+
+    boolean isAuthority() {
+        return role == Role.CLIENT_CA || role == Role.PEER_CA;
+    }
+
+    /// The name by which `kubeadm certs renew` knows it; empty for an authority, which kubeadm does not renew.
+    Optional<String> kubeadmName() {
+        return switch (role) {
+            case SERVER -> Optional.of("etcd-server");
+            case PEER -> Optional.of("etcd-peer");
+            case API_SERVER_CLIENT -> Optional.of("apiserver-etcd-client");
+            case HEALTHCHECK_CLIENT -> Optional.of("etcd-healthcheck-client");
+            case CLIENT_CA, PEER_CA -> Optional.empty();
+        };
+    }
+
+    /// Returns the command that shows what a file holds; none if the file is not known.
+    List<String> inspection() {
+        return isFile
+                ? List.of("openssl x509 -noout -issuer -dates -ext subjectAltName,extendedKeyUsage -in "
+                        + Figures.shell(name))
+                : List.of();
+    }
+}
