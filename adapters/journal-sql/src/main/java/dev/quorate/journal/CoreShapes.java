@@ -33,7 +33,7 @@ final class CoreShapes extends NopAnnotationIntrospector {
 
     static final String KIND = "kind";
 
-    static final String NO_PLACES = "no places";
+    static final String NO_ITEMS = "no items";
     static final String NO_RUN = "no run";
     static final String NO_ORIGIN = "no origin";
     static final String NO_DIRECTORY = "no directory";
@@ -78,12 +78,12 @@ final class CoreShapes extends NopAnnotationIntrospector {
 
     /// Supplies defaults for fields that older versions did not write, since a past run's record is never rewritten.
     /// Single-chat proposals lack `mirrors`: a missing list of places is empty, and an empty one is omitted. Older
-    /// outbox entries about a fault lack the run, and may still be waiting during an upgrade. Older asks and orders
+    /// outbox entries about a fault lack the run, and may still be waiting during an upgrade. Older refusals have no findings. Older asks and orders
     /// hold only the person's name.
     @Override
     public JacksonInject.@Nullable Value findInjectableValue(AnnotatedMember part) {
-        if (isPlaces(part)) {
-            return JacksonInject.Value.construct(NO_PLACES, true, false);
+        if (isPlaces(part) || isFindingsOfRefusal(part)) {
+            return JacksonInject.Value.construct(NO_ITEMS, true, false);
         }
         if (part.getRawType() == Origin.class) {
             return JacksonInject.Value.construct(NO_ORIGIN, true, false);
@@ -111,6 +111,10 @@ final class CoreShapes extends NopAnnotationIntrospector {
         return part.getDeclaringClass() == HostFocus.class
                 && part instanceof AnnotatedParameter parameter
                 && parameter.getIndex() == 3;
+    }
+
+    private static boolean isFindingsOfRefusal(AnnotatedMember part) {
+        return part.getDeclaringClass() == Notice.Refused.class && part instanceof AnnotatedParameter parameter && parameter.getIndex() == 2;
     }
 
     private static boolean isRunOfFault(AnnotatedMember part) {

@@ -68,7 +68,7 @@ final class StrictJson<T> {
         var mapper = JsonMapper.builder()
                 .annotationIntrospector(new CoreShapes())
                 .injectableValues(new InjectableValues.Std()
-                        .addValue(CoreShapes.NO_PLACES, List.of())
+                        .addValue(CoreShapes.NO_ITEMS, List.of())
                         .addValue(CoreShapes.NO_RUN, "")
                         .addValue(CoreShapes.NO_STATE, Card.Now.UNKNOWN)
                         .addValue(CoreShapes.NO_DIRECTORY, "")

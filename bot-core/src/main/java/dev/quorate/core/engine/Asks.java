@@ -1,5 +1,9 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.plan.Detail;
+import java.util.Set;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
@@ -70,8 +74,9 @@ final class Asks {
             tell(incoming, taken.get());
             return;
         }
-        switch (plan(wanted, person.map(Person::name).orElse("nobody"), queue)) {
-            case Refusal refusal -> tell(incoming, refusal);
+        var seen = look(queue);
+        switch (plan(wanted, person.map(Person::name).orElse("nobody"), queue, seen)) {
+            case Refusal refusal -> explain(incoming, refusal, seen, person.isPresent());
             case Plan plan when wanted.preview() -> preview(incoming, plan);
             case Plan plan -> propose(incoming, plan, queue);
         }
@@ -97,13 +102,25 @@ final class Asks {
         return waiting.title().equals(asked.title()) && waiting.fingerprint().equals(asked.fingerprint());
     }
 
+    private ClusterState look(RunQueue queue) throws InterruptedException {
+        return new Observer(queue.cluster(), parts.clock()).look(Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES));
+    }
+
+    private void explain(Incoming incoming, Refusal refusal, ClusterState seen, boolean mayReadLogs) {
+        var findings = Findings.in(seen).stream().filter(Finding::matters).map(finding -> mayReadLogs ? finding : finding.withoutLogs()).toList();
+        notifier.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ROOM, findings));
+    }
+
     Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
+        return plan(wanted, asker, queue, look(queue));
+    }
+
+    private Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue, ClusterState seen) throws InterruptedException {
         var runbook = parts.runbooks().stream()
                 .filter(known -> known.name().equals(wanted.runbook()))
                 .findFirst()
                 .orElseThrow();
-        var seen = new StoredData(queue.cluster(), parts.clock())
-                .in(new Observer(queue.cluster(), parts.clock()).look(List.of()));
+        
         if (!wanted.preview()) {
             doubles.compare(queue, seen.fingerprint());
             var taken = doubles.taken(queue, seen.fingerprint());
@@ -136,7 +153,7 @@ final class Asks {
         var tried = planned instanceof Plan plan
                 ? new Trials(queue.cluster().etcd(), queue.cluster().hosts())
                         .of(plan, 1, seen)
-                        .decide(plan)
+                        .decide(new PlanCauses(runbook, hashed, Findings.in(hashed)).on(plan))
                 : planned;
         return tried instanceof Plan plan && !wanted.preview()
                 ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)

@@ -1,5 +1,10 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.observe.DetailedLook;
+import dev.quorate.core.plan.Detail;
+import java.util.Set;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
@@ -19,9 +24,12 @@ import java.util.stream.Stream;
 
 /// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
 /// changed nothing. Each method returns false, because the run does not continue.
-record Halts(RunId run, Ledger ledger) {
+record Halts(RunId run, Ledger ledger, DetailedLook closer) {
+ private static final int MOST_FINDINGS = 2;
+
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
-    boolean failed(Progress progress, ClusterState seen, boolean hopeless) {
+    boolean failed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
+ diagnose(progress, seen);
         var quote = LogQuote.heard(ledger.journal().entries(run), progress.mark())
                 .or(() -> LogQuote.seen(seen, suspects(progress, seen)))
                 .orElse("");
@@ -30,7 +38,8 @@ record Halts(RunId run, Ledger ledger) {
                 !hopeless);
     }
 
-    boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange) {
+    boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange) throws InterruptedException {
+ if (progress.touched()) { diagnose(progress, seen); }
         var why = "The cluster is not the one that was approved: " + DriftText.of(strange, progress.baseline()) + "."
                 + unreached(progress, seen)
                 + LogQuote.seen(seen, suspects(progress, seen)).orElse("");
@@ -45,6 +54,17 @@ record Halts(RunId run, Ledger ledger) {
                 ? needsPerson(why + " `retry` looks again and goes on only if it is as approved. "
                         + HaltedRunText.of(progress))
                 : close(why + " Nothing was changed; ask again for a plan of what is there now.");
+    }
+
+    /// Records the causes that a person has to cure before the run can go on.
+    private void diagnose(Progress progress, ClusterState seen) throws InterruptedException {
+        var causes = Findings.in(OpenRuns.halting(closer.with(Set.of(Detail.CAUSES), seen), progress)).stream()
+                .filter(finding -> finding.matters() && !Findings.isOwnRun(finding) && finding.layer() != Layer.UNKNOWN && finding.layer() != Layer.CLUSTER)
+                .limit(MOST_FINDINGS)
+                .toList();
+        if (!causes.isEmpty()) {
+            ledger.append(run, new RunEvent.Diagnosed(causes));
+        }
     }
 
     boolean close(String why) {

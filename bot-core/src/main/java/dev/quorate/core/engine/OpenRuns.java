@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import java.util.List;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.notice.HaltedRunText;
@@ -13,10 +14,15 @@ final class OpenRuns {
 
     static ClusterState in(ClusterState seen, Ledger ledger) {
         return seen.with(seen.exam()
-                .beside(ledger.open(seen.name()).stream().map(OpenRuns::of).toList()));
+                .beside(ledger.open(seen.name()).stream().map(run -> of(run, state(run))).toList()));
     }
 
-    private static OpenRun of(Progress run) {
+    /// For a run that is about to halt.
+    static ClusterState halting(ClusterState seen, Progress run) {
+        return seen.with(seen.exam().beside(List.of(of(run, OpenRun.State.HALTED))));
+    }
+
+    private static OpenRun of(Progress run, OpenRun.State state) {
         var plan = run.request().plan();
         var hosts = plan.steps().stream()
                 .limit(run.begun())
@@ -25,8 +31,7 @@ final class OpenRuns {
                 .collect(Collectors.toSet());
         return new OpenRun(
                 run.digest().brief(),
-                plan.title(),
-                state(run),
+                plan.title(), state,
                 run.mark() + " of " + run.steps(),
                 run.updated(),
                 hosts,

@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.HaltedRunText;
@@ -59,7 +60,7 @@ final class Runner {
         this.cluster = cluster;
         this.clock = clock;
         this.goingDown = goingDown;
-        this.halts = new Halts(run, ledger);
+        this.halts = new Halts(run, ledger, new DetailedLook(cluster, clock));
         this.steps = new StepRunner(permit.plan(), run, cluster, ledger, spool, clock, goingDown);
     }
 

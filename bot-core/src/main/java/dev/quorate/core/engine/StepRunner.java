@@ -73,7 +73,7 @@ final class StepRunner implements AutoCloseable {
         this.executor = new ActionExecutor(cluster);
         this.trials = new TrialGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
         this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, spool);
-        this.halts = new Halts(run, ledger);
+        this.halts = new Halts(run, ledger, new DetailedLook(cluster, clock));
         this.comeback = new Comeback(clock, how -> tell(ledger.progress(run).mark(), how));
         this.reboots = new Reboots(plan, run, ledger, looks, executor, clock);
     }

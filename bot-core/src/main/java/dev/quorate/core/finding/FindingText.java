@@ -18,6 +18,10 @@ public final class FindingText {
         return rows;
     }
 
+    public static Report report(List<Finding> findings) {
+        return Report.of(findings.stream().flatMap(finding -> whole(finding).stream()).toList()).about(findings);
+    }
+
     /// Cause, evidence and meaning.
     public static List<Report.Row> cause(Finding finding) {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.text(finding.summary())));
@@ -42,6 +46,12 @@ public final class FindingText {
         return cures(finding).stream()
                 .map(row -> row.style() == Report.Style.COMMAND ? "`" + row.text() + "`" : row.text())
                 .collect(Collectors.joining("\n"));
+    }
+
+    /// The first cure in one line.
+    public static String firstCure(Finding finding) {
+        var cure = finding.cures().getFirst();
+        return cure.words() + cure.lines().stream().map(line -> " `" + line + "`").collect(Collectors.joining(","));
     }
 
     private static Report.Row row(Clue clue) {

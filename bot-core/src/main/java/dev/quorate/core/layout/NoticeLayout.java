@@ -32,7 +32,7 @@ public final class NoticeLayout {
                                 "brief " + card.request().plan().digest().brief()));
             case Notice.Timed(var answer, var times) -> of(answer, budget).withTimes(times, budget.line());
             // Commands to type must never be cut.
-            case Notice.Refused(var refusal, _)
+            case Notice.Refused(var refusal, _, _)
             when refusal.instead().contains("\n") ->
                 columns(
                         List.of(Line.bold("Not done: ")
@@ -44,7 +44,7 @@ public final class NoticeLayout {
                                 .map(Line::of)
                                 .toList(),
                         budget);
-            case Notice.Refused(var refusal, _) ->
+            case Notice.Refused(var refusal, _, _) ->
                 lines(
                         List.of(
                                 Line.bold("Not done: ").andMarked(refusal.what()),

@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.approval.Eligibility;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Fingerprint;
@@ -72,7 +73,8 @@ public final class EventNotices {
                         mark,
                         Notice.StepState.WAITING,
                         "step " + step + " does not hold any more and runs again: " + title(now, Mark.forward(step))));
-            case RunEvent.Rebooted(_, var host, _) ->
+            case RunEvent.Diagnosed(var findings) -> List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
+ case RunEvent.Rebooted(_, var host, _) ->
                 List.of(run(now, "running: " + host + " rebooted. It is as the plan needs it, so the run goes on."));
             case RunEvent.NeedsPerson(var why, var choices) ->
                 List.of(run(now, "needs a person: " + why + lastLine(choices)));

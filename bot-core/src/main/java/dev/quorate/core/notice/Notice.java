@@ -1,5 +1,6 @@
 package dev.quorate.core.notice;
 
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.finding.Report;
@@ -41,8 +42,25 @@ public sealed interface Notice {
         }
     }
 
-    /// The refusal of a request or command.
-    record Refused(Refusal refusal, Audience audience) implements Notice {
+    /// The refusal of a request or command. `findings` are those of the look that it was made from.
+    record Refused(Refusal refusal, Audience audience, List<Finding> findings) implements Notice {
+        public Refused {
+            findings = List.copyOf(findings);
+        }
+
+        public Refused(Refusal refusal, Audience audience) {
+            this(refusal, audience, List.of());
+        }
+
+        /// The commands among the findings' cures that this refusal advises.
+        public List<String> commands() {
+            return findings.stream()
+                    .flatMap(finding -> finding.commands().stream())
+                    .filter(command -> refusal.instead().contains("`" + command + "`"))
+                    .distinct()
+                    .toList();
+        }
+
         public Refused(Refusal refusal) {
             this(refusal, Audience.ROOM);
         }

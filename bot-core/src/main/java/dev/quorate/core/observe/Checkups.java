@@ -44,7 +44,7 @@ public final class Checkups {
     /// HASHES among the details is only a wish.
     public ClusterState at(Watched cluster, Set<Detail> details) throws InterruptedException {
         var cheap = details.stream().filter(detail -> detail != Detail.HASHES).collect(Collectors.toSet());
-        var seen = furthest.apply(new Observer(cluster, clock).look(cheap));
+        var seen = furthest.apply(new Observer(cluster, clock, Patience.Purpose.ANSWER).look(cheap));
         return details.contains(Detail.HASHES) && seen.health() instanceof ClusterHealth.Clear health
                 ? compared(cluster, seen, health)
                 : seen;

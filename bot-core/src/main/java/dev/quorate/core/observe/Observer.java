@@ -32,8 +32,14 @@ public final class Observer {
 
     private final Watched cluster;
     private final Clock clock;
+    private final Patience.Purpose purpose;
 
     public Observer(Watched cluster, Clock clock) {
+        this(cluster, clock, Patience.Purpose.DECISION);
+    }
+
+    Observer(Watched cluster, Clock clock, Patience.Purpose purpose) {
+        this.purpose = purpose;
         this.cluster = cluster;
         this.clock = clock;
     }
@@ -78,7 +84,7 @@ public final class Observer {
 
     /// Takes one look, with these details.
     public ClusterState look(Set<Detail> details) throws InterruptedException {
-        return new DetailedLook(cluster, clock).with(details, Optional.empty(), look(List.of()));
+        return new DetailedLook(cluster, clock).with(details, look(List.of()));
     }
 
     public ClusterState look(List<HostFocus> focus) throws InterruptedException {
@@ -105,7 +111,7 @@ public final class Observer {
             return false;
         }
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            return new Patience(cluster, clock, threads).answerAtLast(late);
+            return new Patience(cluster, clock, purpose, threads).answerAtLast(late);
         }
     }
 
@@ -162,13 +168,13 @@ public final class Observer {
     private ClusterState once(List<HostFocus> focus, Set<Address> visited) throws InterruptedException {
         var at = clock.now();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var patience = new Patience(cluster, clock, threads);
+            var patience = new Patience(cluster, clock, purpose, threads);
             var visits = visited.stream()
                     .map(host -> patience.visit(host, focusOn(host, focus)))
                     .toList();
             var snapshots = cluster.etcd().snapshots();
-            var views = new ArrayList<>(patience.ask(cluster.inventory().endpoints()));
-            views.addAll(patience.ask(UnlistedEndpoints.of(views, cluster.inventory())));
+            var views = new ArrayList<>(patience.ask(cluster.inventory().endpoints(), visits));
+            views.addAll(patience.ask(UnlistedEndpoints.of(views, cluster.inventory()), visits));
             var hosts = patience.end(visits, views);
             return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
         }

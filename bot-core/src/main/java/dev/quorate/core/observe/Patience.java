@@ -17,9 +17,21 @@ import java.util.concurrent.Future;
 
 /// Asks endpoints and hosts, and decides how long to wait for them. A refused connection is an answer. A timeout is
 /// none: the member may have stalled for a moment, or the bot itself. So only a second one counts.
-record Patience(Watched cluster, Clock clock, ExecutorService threads) {
+record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService threads) {
+
+    enum Purpose {
+        /// A plan or a step rests on the look.
+        DECISION,
+        /// Somebody waits for an answer, and nothing is changed. If etcd and SSH are both silent, those two timeouts
+        /// count as the first and the second.
+        ANSWER
+    }
+
     private static final Duration ENDPOINT = Duration.ofSeconds(2);
     private static final Duration HOST = Duration.ofSeconds(5);
+    /// The second try for an ANSWER, where no login tells whether the host lives.
+    private static final Duration ONCE_MORE = Duration.ofMillis(600);
+
     private static final Duration AT_LAST = Duration.ofSeconds(6);
     /// For what is known to be silent. It leaves time to post a plan within two seconds.
     private static final Duration BRIEFLY = Duration.ofMillis(1500);
@@ -29,14 +41,14 @@ record Patience(Watched cluster, Clock clock, ExecutorService threads) {
             Set.of(EndpointView.Silence.TIMEOUT, EndpointView.Silence.OTHER);
 
     /// If one endpoint is late, all are asked again, so that the views are of one moment.
-    List<EndpointView> ask(List<Url> endpoints) throws InterruptedException {
-        var known = cluster.silences().endpoints;
-        var first = askOnce(endpoints);
+    List<EndpointView> ask(List<Url> endpoints, List<Visit> visits) throws InterruptedException { var known = cluster.silences().endpoints;
+        var first = askOnce(endpoints, ENDPOINT);
         var doubtful = first.stream()
                 .filter(view -> isLate(view, first) && !known.has(view.endpoint(), clock.elapsed()))
                 .map(EndpointView::endpoint)
                 .toList();
-        var views = doubtful.isEmpty() ? first : better(first, askOnce(endpoints));
+        var again = secondDeadline(doubtful, visits);
+ var views = again.isZero() ? first : better(first, askOnce(endpoints, again));
         // If all are late, the cause may well be the bot's: it has just started, or its machine is overloaded.
         var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
         for (var view : views) {
@@ -47,6 +59,21 @@ record Patience(Watched cluster, Clock clock, ExecutorService threads) {
             }
         }
         return views;
+    }
+
+    /// Returns zero if there is no second try.
+    private Duration secondDeadline(List<Url> doubtful, List<Visit> visits) throws InterruptedException {
+        if (doubtful.isEmpty() || purpose == Purpose.DECISION) {
+            return doubtful.isEmpty() ? Duration.ZERO : ENDPOINT;
+        }
+        var hosts = Observer.all(visits.stream()
+                .filter(visit -> doubtful.stream().anyMatch(url -> url.address().equals(visit.host())))
+                .map(Visit::view)
+                .toList());
+        if (hosts.stream().anyMatch(host -> host.seen().isPresent())) {
+            return ENDPOINT;
+        }
+        return hosts.size() == doubtful.size() && hosts.stream().allMatch(Patience::isAway) ? Duration.ZERO : ONCE_MORE;
     }
 
     /// Asks with a long deadline, and returns whether any of them answers. Those are no longer known as silent.
@@ -61,10 +88,11 @@ record Patience(Watched cluster, Clock clock, ExecutorService threads) {
         return !answering.isEmpty();
     }
 
-    private List<EndpointView> askOnce(List<Url> endpoints) throws InterruptedException {
+    private List<EndpointView> askOnce(List<Url> endpoints, Duration patient) throws InterruptedException {
         var asked = new ArrayList<Future<EndpointView>>();
         for (var endpoint : endpoints) {
-            var deadline = cluster.silences().endpoints.has(endpoint, clock.elapsed()) ? BRIEFLY : ENDPOINT;
+            var isKnown = cluster.silences().endpoints.has(endpoint, clock.elapsed());
+ var deadline = isKnown && BRIEFLY.compareTo(patient) < 0 ? BRIEFLY : patient;
             asked.add(threads.submit(() -> cluster.etcd().look(endpoint, deadline)));
         }
         return Observer.all(asked);
@@ -101,8 +129,8 @@ record Patience(Watched cluster, Clock clock, ExecutorService threads) {
 
     Visit visit(Address host, Optional<HostFocus> focus) {
         var brief = cluster.silences().hosts.has(host, clock.elapsed());
-        return new Visit(
-                host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, brief ? BRIEFLY : HOST)));
+        var deadline = brief ? BRIEFLY : purpose == Purpose.ANSWER ? ENDPOINT : HOST;
+ return new Visit(host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, deadline)));
     }
 
     /// Waits for the visits. A host that was not reached in time, although its endpoint shows life, is visited again.

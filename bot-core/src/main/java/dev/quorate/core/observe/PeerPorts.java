@@ -1,5 +1,8 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Address;
+import java.util.HashMap;
+import java.util.Map;
 import dev.quorate.core.cluster.BlockedPort;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -15,8 +18,8 @@ import java.util.stream.Collectors;
 /// Tries the peer port for each member whose etcd runs and does not take part. A healthy cluster costs nothing.
 record PeerPorts(Trials trials) {
 
-    /// Adds the blocked ports to the symptoms of the hosts that they cut off.
-    ClusterState in(ClusterState seen) throws InterruptedException {
+    /// Returns the blocked ports by the host that they cut off.
+    Map<Address, List<BlockedPort>> blockedIn(ClusterState seen) throws InterruptedException {
         var ailing = seen.hosts().stream()
                 .filter(host -> runsApart(host, seen))
                 .flatMap(host -> peerUrl(host, seen).map(url -> new Need.Startable(host.address(), url)).stream())
@@ -24,22 +27,28 @@ record PeerPorts(Trials trials) {
         var paths = PeerPaths.of(
                 ailing, ailing.stream().map(Need.Startable::peerUrl).collect(Collectors.toSet()), seen);
         var blocked = paths.blocked(trials.probe(paths.probes().toList()));
-        var result = seen;
+        var result = new HashMap<Address, List<BlockedPort>>();
         for (var member : ailing) {
             var own = blocked.stream()
                     .filter(found -> found.port().equals(member.peerUrl())
                             || (seen.health() instanceof ClusterHealth.Clear
                                     && found.from().contains(member.peerUrl().address())))
                     .toList();
-            result = result.with(showing(own, seen.host(member.host()).orElseThrow()));
+            result.put(member.host(), own);
         }
         return result;
     }
 
-    private static HostView showing(List<BlockedPort> blocked, HostView host) {
-        var facts = host.seen().orElseThrow();
-        return new HostView.Reached(
-                host.address(), host.evidence(), facts.with(facts.symptoms().cutOffBy(blocked)));
+    /// Adds the blocked ports to the symptoms of their hosts.
+    static ClusterState noted(ClusterState seen, Map<Address, List<BlockedPort>> blocked) {
+        var result = seen;
+        for (var host : seen.hosts()) {
+            var own = blocked.get(host.address());
+            if (own != null && host instanceof HostView.Reached(var address, var evidence, var facts)) {
+                result = result.with(new HostView.Reached(address, evidence, facts.with(facts.symptoms().cutOffBy(own))));
+            }
+        }
+        return result;
     }
 
     private static boolean runsApart(HostView host, ClusterState seen) {

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 /// Finds the host that somebody means, also without a quorum, when there is no member list to look in.
 
-final class NamedHost {
+public final class NamedHost {
     private NamedHost() {}
 
     /// `word` is an address, a host's own name, a member's name or its hex id.
-    static Optional<Address> in(ClusterState seen, Target target) {
+    public static Optional<Address> in(ClusterState seen, Target target) {
         var word = target.word();
         var id = MemberId.parse(word.replaceFirst("^0x", ""));
         var listed = members(seen)

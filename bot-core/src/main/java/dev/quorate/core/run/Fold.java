@@ -120,7 +120,8 @@ final class Fold {
             case RunEvent.Verified event -> proven(event);
             case RunEvent.Failed(var at, var why, var acted) ->
                 failAt(at, acted ? Progress.Phase.ACTED_IN_VAIN : Progress.Phase.FAILED, why);
-            case RunEvent.Rebooted(_, var host, var boot) -> rebooted(host, boot);
+            case RunEvent.Diagnosed _ -> {}
+ case RunEvent.Rebooted(_, var host, var boot) -> rebooted(host, boot);
             case RunEvent.NeedsPerson(var why, var offered) -> wait(RunState.NEEDS_PERSON, why, offered);
             case RunEvent.StopAsked(var person, var account) -> {
                 stopAsked = true;

@@ -1,5 +1,6 @@
 package dev.quorate.core.run;
 
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
@@ -133,4 +134,11 @@ public sealed interface RunEvent {
 
     /// The run ended. `state` is a final state; `summary` is for people.
     record Closed(RunState state, String summary) implements RunEvent {}
+
+    /// What was found to be wrong when the run halted.
+    record Diagnosed(List<Finding> findings) implements RunEvent {
+        public Diagnosed {
+            findings = List.copyOf(findings);
+        }
+    }
 }

@@ -1,5 +1,8 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.question.Diagnose;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.setup.CannotSetUp;
 import java.util.Optional;
@@ -26,6 +29,9 @@ record DiagnoseCommand(LookOptions call, Optional<String> member, Clock clock, S
 
     @Override
     public int run() throws InterruptedException, CannotSetUp {
-        return new HealthCommand(call, clock, streams).run();
+        if (member.filter(word -> !Address.isValid(word)).isPresent()) {
+            return streams.misused("MEMBER is a name, an address or a hex id, such as 10.0.1.2.");
+        }
+        return new ShellQuestion(new Diagnose(), member.map(Target::new), call, clock, streams).run();
     }
 }

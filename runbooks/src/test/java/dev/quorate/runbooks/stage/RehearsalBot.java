@@ -160,7 +160,7 @@ public final class RehearsalBot implements AutoCloseable {
 
     public String refusal(String who, String text) throws InterruptedException {
         var notice = reply(who, text);
-        if (notice instanceof Notice.Refused(var refusal, _)) {
+        if (notice instanceof Notice.Refused(var refusal, _, _)) {
             return refusal.text();
         }
         throw new IllegalStateException("not refused: " + notice.text());

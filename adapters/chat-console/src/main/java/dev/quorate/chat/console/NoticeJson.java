@@ -49,11 +49,10 @@ record NoticeJson(Instant at, Place place) {
 
     private ObjectNode refusal(Notice.Refused refused) {
         var refusal = refused.refusal();
-        return fields("refusal", "", "", 0, "", refusal.text())
+        return FindingsJson.add(fields("refusal", "", "", 0, "", refusal.text())
                 .with("what", refusal.what())
                 .with("why", refusal.why())
-                .with("instead", refusal.instead())
-                .node();
+                .with("instead", refusal.instead()).node(), refused.findings());
     }
 
     private ObjectNode vote(Notice.VoteCast vote) {

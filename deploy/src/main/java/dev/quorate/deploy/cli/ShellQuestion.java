@@ -1,0 +1,155 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.plan.Target;
+import dev.quorate.core.finding.Question;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.quorate.chat.console.FindingsJson;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.observe.Checkups;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.question.Health;
+import dev.quorate.core.redaction.Redaction;
+import dev.quorate.deploy.check.ConnectedCluster;
+import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.provision.ClusterLook;
+import dev.quorate.deploy.setup.CannotSetUp;
+import dev.quorate.deploy.setup.Discovery;
+import dev.quorate.deploy.setup.Setup;
+import dev.quorate.deploy.wiring.ClusterConnections;
+import dev.quorate.deploy.wiring.NoHosts;
+import dev.quorate.deploy.wiring.RedactedEtcd;
+import dev.quorate.deploy.wiring.SystemResolver;
+import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.etcd.EtcdByGeneration;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Answers a question of the chat without a bot, for the configuration's clusters or for any endpoint.
+record ShellQuestion(Question question, Optional<Target> member, LookOptions call, Clock clock, Streams streams) {
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+
+    /// `state` leaves out values that change in normal operation.
+    private record Told(Watched cluster, ClusterState seen, Report report) {
+ String state() { return report.findings().stream().map(finding -> finding.code().id() + finding.subject().word()).toList() + seen.fingerprint().hex(); }
+
+        boolean healthy() {
+            return report.verdict() == Report.Verdict.HEALTHY;
+        }
+    }
+
+    int run() throws InterruptedException, CannotSetUp {
+        JavaLogging.redirect();
+        var endpoint = call.cluster().filter(word -> word.matches("localhost|.*[.:].*"));
+        var unconfigured = call.config().isEmpty() && Setup.isFree(Usage.CONFIG);
+        if (call.hints().namesCluster() || (unconfigured && call.cluster().equals(endpoint))) {
+            var hints = call.hints()
+                    .endpoints()
+                    .or(() -> endpoint)
+                    .map(call.hints()::at)
+                    .orElse(call.hints());
+            return run(new Discovery(hints, System.getenv(), streams.dialog(), clock).find());
+        }
+        try {
+            return run(ConfigurationFile.read(call.config().orElse(Usage.CONFIG)));
+        } catch (InvalidValue e) {
+            return streams.misused(e.getMessage()
+                    + "\nWithout that file: `quorate " + question.phrase().head() + " --endpoints HOST`, or `quorate chat -c " + question.phrase().head() + "`.");
+        }
+    }
+
+    private int run(Discovery.Found found) throws InterruptedException {
+        try (var etcd = new EtcdByGeneration(found.access(), clock)) {
+            return tell(List.of(new ConnectedCluster(
+                    new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
+                    new RedactedEtcd(etcd, new Redaction()),
+                    new NoHosts(clock))));
+        }
+    }
+
+    private int run(Configuration configuration) throws InterruptedException {
+        try (var connections = new ClusterConnections(configuration, clock)) {
+            var wanted = connections.named(call.cluster(), call.config().orElse(Usage.CONFIG));
+            // Warms up: a process's first look waits for class loading, which must not be mistaken for a silent
+            // member.
+            try (var _ = streams.waiting("looking")) {
+                new ClusterLook(clock, BETWEEN_LOOKS).at(wanted.getFirst());
+            }
+            return tell(wanted);
+        }
+    }
+
+    private int tell(List<ConnectedCluster> connectedClusters) throws InterruptedException {
+        var looks = new Checkups(UnaryOperator.identity(), clock);
+        var clusters = connectedClusters.stream()
+                .map(connected -> connected.watched(new SystemResolver()))
+                .toList();
+        var shown = new HashMap<String, String>();
+        while (true) {
+            var all = look(looks, clusters);
+            for (var told : all) {
+                if (!told.state().equals(shown.put(told.seen().name().value(), told.state()))) { print(told); } }
+ all = followedUp(looks, all);
+            if (!call.watch() || streams.out().checkError()) {
+                return all.stream().allMatch(Told::healthy) ? Exit.GOOD : Exit.BAD;
+            }
+            clock.pause(BETWEEN_LOOKS);
+        }
+    }
+
+    private List<Told> look(Checkups looks, List<Watched> clusters) throws InterruptedException {
+        try (var _ = streams.waiting("looking")) {
+            return BatchRunner.each(clusters, cluster -> {
+                
+                var seen = looks.at(cluster, question.details());
+                return new Told(cluster, seen, question.answer(member, seen));
+            });
+        }
+    }
+
+    /// Takes the second sample only where the answer has announced it, so that a known cause ends the command at once.
+    private List<Told> followedUp(Checkups looks, List<Told> all) throws InterruptedException {
+        if (call.watch()) {
+            return all;
+        }
+        var later = BatchRunner.each(all, told -> {
+            if (!told.report().moreFollows()) {
+                return told;
+            }
+            var seen = looks.again(told.cluster(), told.seen());
+            return new Told(told.cluster(), seen, question.followUp(member, told.seen(), seen).orElseThrow());
+        });
+        later.stream().filter(told -> !all.contains(told)).forEach(this::print);
+        return later;
+    }
+
+    private void print(Told told) {
+        var now = clock.now();
+        streams.print(
+                call.json(),
+                List.of(FindingsJson.add(
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("at", now.toString())
+                                .put("kind", "health")
+                                .put("cluster", told.seen().name().value())
+                                .put("healthy", told.healthy())
+                                .put("text", told.report().text()),
+                        told.report())),
+                ((call.watch() ? now.truncatedTo(ChronoUnit.SECONDS) + " " : "")
+                                + told.report().text() + told.report().file().filter(_ -> !call.watch()).map(_ -> "\nFor all that I saw, add --json and read the field `file`.").orElse(""))
+                        .lines()
+                        .map(Escaped::line)
+                        .toList());
+    }
+}
