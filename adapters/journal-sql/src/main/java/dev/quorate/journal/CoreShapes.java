@@ -78,8 +78,8 @@ final class CoreShapes extends NopAnnotationIntrospector {
 
     /// Supplies defaults for fields that older versions did not write, since a past run's record is never rewritten.
     /// Single-chat proposals lack `mirrors`: a missing list of places is empty, and an empty one is omitted. Older
-    /// outbox entries about a fault lack the run, and may still be waiting during an upgrade. Older refusals have no findings. Older asks and orders
-    /// hold only the person's name.
+    /// outbox entries may still be waiting during an upgrade: a fault lacks its run there, and a refusal its
+    /// findings. Older asks and orders hold only the person's name.
     @Override
     public JacksonInject.@Nullable Value findInjectableValue(AnnotatedMember part) {
         if (isPlaces(part) || isFindingsOfRefusal(part)) {
@@ -114,7 +114,9 @@ final class CoreShapes extends NopAnnotationIntrospector {
     }
 
     private static boolean isFindingsOfRefusal(AnnotatedMember part) {
-        return part.getDeclaringClass() == Notice.Refused.class && part instanceof AnnotatedParameter parameter && parameter.getIndex() == 2;
+        return part.getDeclaringClass() == Notice.Refused.class
+                && part instanceof AnnotatedParameter parameter
+                && parameter.getIndex() == 2;
     }
 
     private static boolean isRunOfFault(AnnotatedMember part) {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Locale;
 
 /// Numbers, lists and foreign names as they stand in a finding.
-final class Figures {
+public final class Figures {
     private static final int LONGEST_NAME = 80;
 
     private Figures() {}
 
-    static String bytes(long bytes) {
+    public static String bytes(long bytes) {
         if (bytes >= 1L << 30) {
             return String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30));
         }

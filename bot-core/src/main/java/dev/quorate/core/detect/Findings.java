@@ -39,8 +39,7 @@ public final class Findings {
         var quorum = new LostQuorum(seen, List.copyOf(found)).finding();
         quorum.ifPresent(found::add);
         var weighed = seen.exam().underWay().map(run -> beside(run, found)).orElse(found);
-        var mayReplace =
-                seen.health() instanceof ClusterHealth.Clear && weighed.stream().noneMatch(Findings::forbidsReplacing);
+        var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
         return weighed.stream()
                 .map(finding -> finding.layer() == Layer.DATA && !mayReplace
                         ? finding.keeping(cure -> !(cure instanceof Cure.Command))

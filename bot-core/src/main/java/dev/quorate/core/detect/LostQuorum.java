@@ -155,6 +155,10 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                     .curedBy(new Cure.ByHand(
                             "Bring back " + names(away) + " if you can. It may have the only data that is left."));
         }
+        if (found.stream()
+                .anyMatch(one -> one.layer() == Layer.DATA && !one.commands().isEmpty())) {
+            return finding;
+        }
         return seen.snapshot()
                 .map(snapshot -> finding.meaning(EFFECT + " My newest snapshot is from " + Utc.day(snapshot.at())
                                 + ". Writes since then will be lost.")

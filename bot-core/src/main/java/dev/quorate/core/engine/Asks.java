@@ -1,9 +1,5 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.detect.Findings;
-import dev.quorate.core.finding.Finding;
-import dev.quorate.core.plan.Detail;
-import java.util.Set;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
@@ -12,15 +8,17 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.AsideCopies;
 import dev.quorate.core.observe.Hashes;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.RestoreTools;
-import dev.quorate.core.observe.StoredData;
 import dev.quorate.core.observe.Trials;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -35,6 +33,7 @@ import dev.quorate.core.run.RunState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
@@ -107,7 +106,10 @@ final class Asks {
     }
 
     private void explain(Incoming incoming, Refusal refusal, ClusterState seen, boolean mayReadLogs) {
-        var findings = Findings.in(seen).stream().filter(Finding::matters).map(finding -> mayReadLogs ? finding : finding.withoutLogs()).toList();
+        var findings = Findings.in(seen).stream()
+                .filter(Finding::matters)
+                .map(finding -> mayReadLogs ? finding : finding.withoutLogs())
+                .toList();
         notifier.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ROOM, findings));
     }
 
@@ -115,12 +117,13 @@ final class Asks {
         return plan(wanted, asker, queue, look(queue));
     }
 
-    private Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue, ClusterState seen) throws InterruptedException {
+    private Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue, ClusterState seen)
+            throws InterruptedException {
         var runbook = parts.runbooks().stream()
                 .filter(known -> known.name().equals(wanted.runbook()))
                 .findFirst()
                 .orElseThrow();
-        
+
         if (!wanted.preview()) {
             doubles.compare(queue, seen.fingerprint());
             var taken = doubles.taken(queue, seen.fingerprint());

@@ -1,17 +1,16 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.detect.Findings;
-import dev.quorate.core.finding.Layer;
-import dev.quorate.core.observe.DetailedLook;
-import dev.quorate.core.plan.Detail;
-import java.util.Set;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Layer;
 import dev.quorate.core.notice.DriftText;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.LogQuote;
+import dev.quorate.core.observe.DetailedLook;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.run.Absence;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Progress;
@@ -19,17 +18,18 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
 /// changed nothing. Each method returns false, because the run does not continue.
 record Halts(RunId run, Ledger ledger, DetailedLook closer) {
- private static final int MOST_FINDINGS = 2;
+    private static final int MOST_FINDINGS = 2;
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
     boolean failed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
- diagnose(progress, seen);
+        diagnose(progress, seen);
         var quote = LogQuote.heard(ledger.journal().entries(run), progress.mark())
                 .or(() -> LogQuote.seen(seen, suspects(progress, seen)))
                 .orElse("");
@@ -38,8 +38,11 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 !hopeless);
     }
 
-    boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange) throws InterruptedException {
- if (progress.touched()) { diagnose(progress, seen); }
+    boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)
+            throws InterruptedException {
+        if (progress.touched()) {
+            diagnose(progress, seen);
+        }
         var why = "The cluster is not the one that was approved: " + DriftText.of(strange, progress.baseline()) + "."
                 + unreached(progress, seen)
                 + LogQuote.seen(seen, suspects(progress, seen)).orElse("");
@@ -59,7 +62,10 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
     /// Records the causes that a person has to cure before the run can go on.
     private void diagnose(Progress progress, ClusterState seen) throws InterruptedException {
         var causes = Findings.in(OpenRuns.halting(closer.with(Set.of(Detail.CAUSES), seen), progress)).stream()
-                .filter(finding -> finding.matters() && !Findings.isOwnRun(finding) && finding.layer() != Layer.UNKNOWN && finding.layer() != Layer.CLUSTER)
+                .filter(finding -> finding.matters()
+                        && !Findings.isOwnRun(finding)
+                        && finding.layer() != Layer.UNKNOWN
+                        && finding.layer() != Layer.CLUSTER)
                 .limit(MOST_FINDINGS)
                 .toList();
         if (!causes.isEmpty()) {

@@ -1,11 +1,11 @@
 package dev.quorate.core.engine;
 
-import java.util.List;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.Progress;
+import java.util.List;
 import java.util.stream.Collectors;
 /// Tells a look what the bot itself is doing to the cluster, so that its own steps are not taken for faults.
 
@@ -14,7 +14,9 @@ final class OpenRuns {
 
     static ClusterState in(ClusterState seen, Ledger ledger) {
         return seen.with(seen.exam()
-                .beside(ledger.open(seen.name()).stream().map(run -> of(run, state(run))).toList()));
+                .beside(ledger.open(seen.name()).stream()
+                        .map(run -> of(run, state(run)))
+                        .toList()));
     }
 
     /// For a run that is about to halt.
@@ -31,7 +33,8 @@ final class OpenRuns {
                 .collect(Collectors.toSet());
         return new OpenRun(
                 run.digest().brief(),
-                plan.title(), state,
+                plan.title(),
+                state,
                 run.mark() + " of " + run.steps(),
                 run.updated(),
                 hosts,

@@ -13,24 +13,34 @@ import java.util.List;
 import java.util.Optional;
 /// Puts on a plan's card why it is needed, or which milder cure fits. A person may ask for any plan; whoever approves
 /// it should know what the bot would have advised.
+
 record PlanCauses(Runbook runbook, ClusterState seen, List<Finding> findings) {
 
     Plan on(Plan plan) {
-        var concerned = findings.stream().filter(finding -> finding.matters() && concerns(finding, plan)).toList();
+        var concerned = findings.stream()
+                .filter(finding -> finding.matters() && concerns(finding, plan))
+                .toList();
         var needing = concerned.stream().filter(this::advisesIt).findFirst();
         if (needing.isPresent()) {
             return plan.remarking(List.of(Plan.CAUSE + needing.get().summary()));
         }
-        return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0 || concerned.isEmpty() ? plan : plan.remarking(List.of(instead(concerned)));
+        return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0 || concerned.isEmpty()
+                ? plan
+                : plan.remarking(List.of(instead(concerned)));
     }
 
     private boolean concerns(Finding finding, Plan plan) {
-        var named = plan.ask().slots().containsKey("X") ? NamedHost.in(seen, plan.ask().target("X")) : Optional.<Address>empty();
-        return plan.risk() == Risk.DISASTER || finding.layer() == Layer.BOT || named.filter(finding::isOn).isPresent();
+        var named = plan.ask().slots().containsKey("X")
+                ? NamedHost.in(seen, plan.ask().target("X"))
+                : Optional.<Address>empty();
+        return plan.risk() == Risk.DISASTER
+                || finding.layer() == Layer.BOT
+                || named.filter(finding::isOn).isPresent();
     }
 
     private boolean advisesIt(Finding finding) {
-        return finding.commands().stream().anyMatch(command -> command.startsWith(runbook.phrase().head()));
+        return finding.commands().stream()
+                .anyMatch(command -> command.startsWith(runbook.phrase().head()));
     }
 
     private static String instead(List<Finding> concerned) {

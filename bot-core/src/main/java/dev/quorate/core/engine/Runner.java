@@ -1,11 +1,11 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.notice.Summary;
+import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.StoredData;
 import dev.quorate.core.observe.Watched;

@@ -19,7 +19,10 @@ public final class FindingText {
     }
 
     public static Report report(List<Finding> findings) {
-        return Report.of(findings.stream().flatMap(finding -> whole(finding).stream()).toList()).about(findings);
+        return Report.of(findings.stream()
+                        .flatMap(finding -> whole(finding).stream())
+                        .toList())
+                .about(findings);
     }
 
     /// Cause, evidence and meaning.
@@ -51,7 +54,8 @@ public final class FindingText {
     /// The first cure in one line.
     public static String firstCure(Finding finding) {
         var cure = finding.cures().getFirst();
-        return cure.words() + cure.lines().stream().map(line -> " `" + line + "`").collect(Collectors.joining(","));
+        return cure.words()
+                + cure.lines().stream().map(line -> " `" + line + "`").collect(Collectors.joining(","));
     }
 
     private static Report.Row row(Clue clue) {

@@ -1,11 +1,11 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.approval.Eligibility;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Checkpoint;
@@ -73,8 +73,9 @@ public final class EventNotices {
                         mark,
                         Notice.StepState.WAITING,
                         "step " + step + " does not hold any more and runs again: " + title(now, Mark.forward(step))));
-            case RunEvent.Diagnosed(var findings) -> List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
- case RunEvent.Rebooted(_, var host, _) ->
+            case RunEvent.Diagnosed(var findings) ->
+                List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
+            case RunEvent.Rebooted(_, var host, _) ->
                 List.of(run(now, "running: " + host + " rebooted. It is as the plan needs it, so the run goes on."));
             case RunEvent.NeedsPerson(var why, var choices) ->
                 List.of(run(now, "needs a person: " + why + lastLine(choices)));

@@ -1,8 +1,8 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.finding.Finding;
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;

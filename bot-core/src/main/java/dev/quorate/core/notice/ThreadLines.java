@@ -42,7 +42,8 @@ public final class ThreadLines {
             case RunEvent.Closed _ -> changed(now, summary(now));
             case RunEvent.VoteLapsed _,
                     RunEvent.Unknown _,
-                    RunEvent.Rebooted _, RunEvent.Diagnosed _,
+                    RunEvent.Rebooted _,
+                    RunEvent.Diagnosed _,
                     RunEvent.NeedsPerson _,
                     RunEvent.Heard _,
                     RunEvent.Spilled _,

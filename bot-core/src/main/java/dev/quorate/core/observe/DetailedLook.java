@@ -1,10 +1,7 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
@@ -29,19 +26,21 @@ public record DetailedLook(Watched cluster, Clock clock) {
         return with(wanted, Optional.empty(), seen);
     }
 
-    private ClusterState with(Set<Detail> wanted, Optional<HostFocus> focus, ClusterState seen) throws InterruptedException {
+    private ClusterState with(Set<Detail> wanted, Optional<HostFocus> focus, ClusterState seen)
+            throws InterruptedException {
         var closer = seen;
         if (wanted.contains(Detail.STORED_DATA) && focus.isPresent()) {
             closer = atData(focus.get(), closer);
         }
-        Examiner.Reading stored = wanted.contains(Detail.ALL_STORED_DATA) ? new StoredData(cluster, clock)::in : look -> look;
+        Examiner.Reading stored =
+                wanted.contains(Detail.ALL_STORED_DATA) ? new StoredData(cluster, clock)::in : look -> look;
         closer = wanted.contains(Detail.CAUSES) || wanted.contains(Detail.VITALS)
                 ? new Examiner(cluster, clock).in(closer, wanted.contains(Detail.VITALS), stored)
                 : stored.in(closer);
         if (wanted.contains(Detail.WRITES)) {
             closer = new Writes(cluster.etcd()).in(closer);
         }
-        
+
         return wanted.contains(Detail.HASHES) ? new Hashes(cluster, clock).in(closer) : closer;
     }
 }

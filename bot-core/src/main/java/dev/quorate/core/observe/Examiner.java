@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 /// Adds to a look what may explain a fault. Hosts, ports and endpoints are read side by side, because somebody waits.
+
 record Examiner(Watched cluster, Clock clock) {
 
     interface Reading {
@@ -19,17 +20,28 @@ record Examiner(Watched cluster, Clock clock) {
     /// With `all`, members that seem well are examined too. `meanwhile` is another reading of the same look.
     ClusterState in(ClusterState seen, boolean all, Reading meanwhile) throws InterruptedException {
         var well = seen.answered().stream()
-                .filter(view -> !all && view.reading() instanceof EndpointView.Current && !(seen.health() instanceof ClusterHealth.Blind))
+                .filter(view -> !all
+                        && view.reading() instanceof EndpointView.Current
+                        && !(seen.health() instanceof ClusterHealth.Blind))
                 .map(view -> view.endpoint().address())
                 .toList();
-        var hosts = seen.hosts().stream().map(HostView::address).filter(host -> !well.contains(host)).toList();
-        var endpoints = seen.endpoints().stream().map(EndpointView::endpoint).filter(url -> !well.contains(url.address())).toList();
+        var hosts = seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> !well.contains(host))
+                .toList();
+        var endpoints = seen.endpoints().stream()
+                .map(EndpointView::endpoint)
+                .filter(url -> !well.contains(url.address()))
+                .toList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var exams = threads.submit(() -> new HostExams(cluster, clock).of(hosts, seen));
             var vitals = threads.submit(() -> new EndpointExams(cluster, clock).of(endpoints, all, seen));
-            var ports = threads.submit(() -> new PeerPorts(new Trials(cluster.etcd(), cluster.hosts())).blockedIn(seen));
+            var ports =
+                    threads.submit(() -> new PeerPorts(new Trials(cluster.etcd(), cluster.hosts())).blockedIn(seen));
             var read = meanwhile.in(seen);
-            return PeerPorts.noted(read, result(ports)).with(new Examination(result(exams), result(vitals), seen.exam().runs()));
+            return PeerPorts.noted(read, result(ports))
+                    .with(new Examination(
+                            result(exams), result(vitals), seen.exam().runs()));
         }
     }
 

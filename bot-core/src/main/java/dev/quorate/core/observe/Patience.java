@@ -41,14 +41,15 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
             Set.of(EndpointView.Silence.TIMEOUT, EndpointView.Silence.OTHER);
 
     /// If one endpoint is late, all are asked again, so that the views are of one moment.
-    List<EndpointView> ask(List<Url> endpoints, List<Visit> visits) throws InterruptedException { var known = cluster.silences().endpoints;
+    List<EndpointView> ask(List<Url> endpoints, List<Visit> visits) throws InterruptedException {
+        var known = cluster.silences().endpoints;
         var first = askOnce(endpoints, ENDPOINT);
         var doubtful = first.stream()
                 .filter(view -> isLate(view, first) && !known.has(view.endpoint(), clock.elapsed()))
                 .map(EndpointView::endpoint)
                 .toList();
         var again = secondDeadline(doubtful, visits);
- var views = again.isZero() ? first : better(first, askOnce(endpoints, again));
+        var views = again.isZero() ? first : better(first, askOnce(endpoints, again));
         // If all are late, the cause may well be the bot's: it has just started, or its machine is overloaded.
         var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
         for (var view : views) {
@@ -92,7 +93,7 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
         var asked = new ArrayList<Future<EndpointView>>();
         for (var endpoint : endpoints) {
             var isKnown = cluster.silences().endpoints.has(endpoint, clock.elapsed());
- var deadline = isKnown && BRIEFLY.compareTo(patient) < 0 ? BRIEFLY : patient;
+            var deadline = isKnown && BRIEFLY.compareTo(patient) < 0 ? BRIEFLY : patient;
             asked.add(threads.submit(() -> cluster.etcd().look(endpoint, deadline)));
         }
         return Observer.all(asked);
@@ -130,7 +131,8 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
     Visit visit(Address host, Optional<HostFocus> focus) {
         var brief = cluster.silences().hosts.has(host, clock.elapsed());
         var deadline = brief ? BRIEFLY : purpose == Purpose.ANSWER ? ENDPOINT : HOST;
- return new Visit(host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, deadline)));
+        return new Visit(
+                host, focus, brief, threads.submit(() -> cluster.hosts().look(host, focus, deadline)));
     }
 
     /// Waits for the visits. A host that was not reached in time, although its endpoint shows life, is visited again.

@@ -1,8 +1,6 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.Address;
-import java.util.HashMap;
-import java.util.Map;
 import dev.quorate.core.cluster.BlockedPort;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -11,7 +9,9 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.PeerPaths;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -45,7 +45,8 @@ record PeerPorts(Trials trials) {
         for (var host : seen.hosts()) {
             var own = blocked.get(host.address());
             if (own != null && host instanceof HostView.Reached(var address, var evidence, var facts)) {
-                result = result.with(new HostView.Reached(address, evidence, facts.with(facts.symptoms().cutOffBy(own))));
+                result = result.with(new HostView.Reached(
+                        address, evidence, facts.with(facts.symptoms().cutOffBy(own))));
             }
         }
         return result;

@@ -30,6 +30,12 @@ public record Plan(
         List<String> remarks,
         List<Step> steps)
         implements Planned {
+    /// A remark that begins like this is shown at the top of the card.
+    public static final String MILDER = "Milder cure: ";
+
+    /// A remark that begins like this is shown as the reason for the plan.
+    public static final String CAUSE = "Cause: ";
+
     public Plan {
         remarks = List.copyOf(remarks);
         focus = List.copyOf(focus);

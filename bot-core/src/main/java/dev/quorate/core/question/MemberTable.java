@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Figures;
 import dev.quorate.core.finding.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,7 +80,9 @@ record MemberTable(ClusterState seen) {
     private List<String> figures(EndpointView.Answered view) {
         var figures = new ArrayList<>(List.of("etcd " + view.status().version()));
         if (view.status().dbBytes() > 0) {
-            figures.add("db " + (view.status().dbBytes() >> 20) + " MiB");
+            var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota);
+            figures.add("db " + Figures.bytes(view.status().dbBytes())
+                    + quota.map(bytes -> " of " + Figures.bytes(bytes)).orElse(""));
         }
         return figures;
     }

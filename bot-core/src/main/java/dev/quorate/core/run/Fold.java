@@ -121,7 +121,7 @@ final class Fold {
             case RunEvent.Failed(var at, var why, var acted) ->
                 failAt(at, acted ? Progress.Phase.ACTED_IN_VAIN : Progress.Phase.FAILED, why);
             case RunEvent.Diagnosed _ -> {}
- case RunEvent.Rebooted(_, var host, var boot) -> rebooted(host, boot);
+            case RunEvent.Rebooted(_, var host, var boot) -> rebooted(host, boot);
             case RunEvent.NeedsPerson(var why, var offered) -> wait(RunState.NEEDS_PERSON, why, offered);
             case RunEvent.StopAsked(var person, var account) -> {
                 stopAsked = true;

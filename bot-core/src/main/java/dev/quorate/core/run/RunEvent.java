@@ -1,12 +1,12 @@
 package dev.quorate.core.run;
 
-import dev.quorate.core.finding.Finding;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.plan.Refusal;
 import java.time.Duration;
 import java.util.List;

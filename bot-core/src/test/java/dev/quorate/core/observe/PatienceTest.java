@@ -127,6 +127,29 @@ final class PatienceTest {
         assertThat(visits).hasValue(3);
     }
 
+    @Test
+    void an_answer_waits_once_for_a_host_on_which_nothing_answers() throws Exception {
+        cluster.unreachable(3);
+        change = view -> view.endpoint().equals(third) ? late(view) : view;
+
+        new Observer(watched, clock, Patience.Purpose.ANSWER).look(List.of());
+
+        assertThat(tries).hasSize(1);
+        assertThat(visits).hasValue(1);
+        assertThat(forHost).isEqualTo(TWO_SECONDS);
+    }
+
+    @Test
+    void an_answer_gives_a_slow_member_on_a_living_host_its_second_try() throws Exception {
+        change = view -> isTry(1, view) ? late(view) : view;
+
+        var health = new Observer(watched, clock, Patience.Purpose.ANSWER)
+                .look(List.of())
+                .health();
+
+        assertThat(((ClusterHealth.Clear) health).quorum().healthy()).isEqualTo(3);
+    }
+
     private EndpointView told(EndpointView view) {
         if (view.endpoint().equals(third)) {
             tries.add(view);

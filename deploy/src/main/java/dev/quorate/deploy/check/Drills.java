@@ -2,10 +2,13 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.engine.FireDrill;
 import dev.quorate.core.engine.Lineages;
 import dev.quorate.core.engine.Overlap;
 import dev.quorate.core.engine.Overlaps;
+import dev.quorate.core.observe.DetailedLook;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Resolver;
@@ -15,19 +18,22 @@ import dev.quorate.runbooks.Runbooks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The part of `quorate check` that looks at clusters as the bot does: the fire drill of each, and then whether two
+/// The part of `quorate check` that looks at clusters as the bot does: the diagnosis and the fire drill of each, and
+/// then whether two
 /// entries are one etcd.
 public final class Drills {
     private static final Logger LOG = LoggerFactory.getLogger(Drills.class);
 
     private final Configuration configuration;
     private final Resolver resolver;
+    private final Clock clock;
     private final FireDrill drill;
     private final Overlaps overlaps;
     private final Map<ClusterName, Lineage> lineages;
@@ -36,6 +42,7 @@ public final class Drills {
     public Drills(Configuration configuration, Resolver resolver, Clock clock) {
         this.configuration = configuration;
         this.resolver = resolver;
+        this.clock = clock;
         drill = new FireDrill(Runbooks.all(), StoreFindings.disk(configuration.store()), clock);
         overlaps = new Overlaps(clock);
         lineages = lineages(configuration);
@@ -61,7 +68,14 @@ public final class Drills {
         var cluster = connected.watched(resolver);
         var seen = drill.look(cluster);
         looked.put(seen.name(), new Overlaps.Looked(cluster, Overlaps.entry(cluster, seen)));
-        return new DrillFindings(seen).of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name()))));
+        var examined = new DetailedLook(cluster, clock)
+                .with(Set.of(Detail.ALL_STORED_DATA, Detail.VITALS), seen)
+                .with(lineage(seen.name()));
+        return Stream.concat(
+                        Findings.in(examined).stream().map(cause -> Finding.of(seen.name(), cause)),
+                        new DrillFindings(seen)
+                                .of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))).stream())
+                .toList();
     }
 
     /// Compares the clusters that have been drilled.

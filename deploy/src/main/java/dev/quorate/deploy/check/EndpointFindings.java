@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Answered;
 import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.EndpointView.NotCurrent;
-import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.EndpointView.Silent;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
@@ -42,8 +41,8 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
     private List<Finding> alone(EndpointView view) {
         return switch (view) {
             case Answered answered -> answered(answered);
-            case Silent(var endpoint, _, var kind, var why) ->
-                List.of(Finding.fail(name(endpoint.toString()) + ": " + why, advice(kind)));
+            case Silent(var endpoint, _, _, var why) ->
+                List.of(Finding.fail(name(endpoint.toString()) + ": " + why, "`quorate diagnose` says why"));
         };
     }
 
@@ -59,24 +58,10 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
                     case NotCurrent(var why, _) ->
                         status.learner()
                                 ? Finding.warn(what + ", a learner: " + why, "promote it or remove it")
-                                : Finding.fail(what + ": " + why, "ask `health` in a room of " + cluster);
+                                : Finding.fail(what + ": " + why, "`quorate diagnose` says why");
                 });
-        if (view.reading() instanceof Current(_, _, var alarms)) {
-            alarms.forEach(alarm -> findings.add(Finding.warn(
-                    what + " lists the alarm " + alarm.kind() + " of member " + alarm.member(),
-                    "ask `health` in a room of " + cluster)));
-        }
-        return findings;
-    }
 
-    private static String advice(Silence kind) {
-        return switch (kind) {
-            case REFUSED -> "correct the endpoint, or ask `quorate health` before you start etcd there";
-            case TIMEOUT -> "check the address, the network and the firewall on the way";
-            case TLS -> "check tls.ca, tls.cert and tls.key, and the names in etcd's certificate";
-            case DENIED -> "check auth.username and its password file; the user needs the role root";
-            case OTHER -> "check that etcd's client port is what answers there";
-        };
+        return findings;
     }
 
     private List<Finding> oneCluster(List<Answered> answered) {
@@ -125,15 +110,15 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
                 .toList();
     }
 
-    /// Warns about release-specific behavior that operators should know before an incident.
+    /// Warns of a release that would spoil a repair. Those with bugs that strike at any time are findings of the
+    /// diagnosis.
     private List<Finding> versions(List<Answered> answered) {
         return answered.stream()
                 .map(view -> view.status().version())
                 .distinct()
                 .sorted()
-                .flatMap(version -> Stream.concat(
-                                VersionEffect.of(version, VersionEffect.Moment.ANY_TIME).stream(),
-                                Stream.of(VersionEffect.PROMOTION_NOT_SAVED).filter(row -> row.in(version)))
+                .flatMap(version -> Stream.of(VersionEffect.PROMOTION_NOT_SAVED)
+                        .filter(row -> row.in(version))
                         .map(row -> Finding.warn(
                                 "cluster " + cluster + ": etcd " + version + " " + row.effect() + " (" + row.source()
                                         + ")",

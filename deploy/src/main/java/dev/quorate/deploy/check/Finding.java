@@ -2,12 +2,16 @@ package dev.quorate.deploy.check;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.chat.console.FindingsJson;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.notice.Escaped;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 
 /// The result of one check. `instead` says what to do, and is empty if nothing needs doing.
-public record Finding(Level level, String what, String instead) {
+public record Finding(Level level, String what, String instead, List<dev.quorate.core.finding.Finding> causes) {
     /// A FAIL makes the whole check fail.
     public enum Level {
         OK,
@@ -22,6 +26,19 @@ public record Finding(Level level, String what, String instead) {
     public Finding {
         what = Escaped.line(what);
         instead = Escaped.line(instead);
+    }
+
+    public Finding(Level level, String what, String instead) {
+        this(level, what, instead, List.of());
+    }
+
+    /// A finding of `diagnose`. It only warns: what keeps the bot from working has a check of its own.
+    static Finding of(ClusterName cluster, dev.quorate.core.finding.Finding cause) {
+        return new Finding(
+                Level.WARN,
+                "cluster " + cluster + ": " + cause.summary(),
+                cause.cures().isEmpty() ? "" : FindingText.firstCure(cause),
+                List.of(cause));
     }
 
     public static Finding ok(String what) {
@@ -45,12 +62,13 @@ public record Finding(Level level, String what, String instead) {
     }
 
     public ObjectNode json(Instant at) {
-        return JsonNodeFactory.instance
+        var json = JsonNodeFactory.instance
                 .objectNode()
                 .put("at", at.toString())
                 .put("kind", "finding")
                 .put("state", level.word())
                 .put("text", what)
                 .put("instead", instead);
+        return FindingsJson.add(json, causes);
     }
 }

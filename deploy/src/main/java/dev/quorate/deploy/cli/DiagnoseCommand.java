@@ -2,8 +2,8 @@ package dev.quorate.deploy.cli;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Target;
-import dev.quorate.core.question.Diagnose;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.question.Diagnose;
 import dev.quorate.deploy.setup.CannotSetUp;
 import java.util.Optional;
 

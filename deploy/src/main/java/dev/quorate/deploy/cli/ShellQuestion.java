@@ -1,19 +1,18 @@
 package dev.quorate.deploy.cli;
 
-import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.plan.Target;
-import dev.quorate.core.finding.Question;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
-import dev.quorate.core.question.Health;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.Configuration;
@@ -41,7 +40,13 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
 
     /// `state` leaves out values that change in normal operation.
     private record Told(Watched cluster, ClusterState seen, Report report) {
- String state() { return report.findings().stream().map(finding -> finding.code().id() + finding.subject().word()).toList() + seen.fingerprint().hex(); }
+        String state() {
+            return report.findings().stream()
+                            .map(finding ->
+                                    finding.code().id() + finding.subject().word())
+                            .toList()
+                    + seen.fingerprint().hex();
+        }
 
         boolean healthy() {
             return report.verdict() == Report.Verdict.HEALTHY;
@@ -63,8 +68,9 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         try {
             return run(ConfigurationFile.read(call.config().orElse(Usage.CONFIG)));
         } catch (InvalidValue e) {
-            return streams.misused(e.getMessage()
-                    + "\nWithout that file: `quorate " + question.phrase().head() + " --endpoints HOST`, or `quorate chat -c " + question.phrase().head() + "`.");
+            return streams.misused(e.getMessage() + "\nWithout that file: `quorate "
+                    + question.phrase().head() + " --endpoints HOST`, or `quorate chat -c "
+                    + question.phrase().head() + "`.");
         }
     }
 
@@ -98,8 +104,11 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         while (true) {
             var all = look(looks, clusters);
             for (var told : all) {
-                if (!told.state().equals(shown.put(told.seen().name().value(), told.state()))) { print(told); } }
- all = followedUp(looks, all);
+                if (!told.state().equals(shown.put(told.seen().name().value(), told.state()))) {
+                    print(told);
+                }
+            }
+            all = followedUp(looks, all);
             if (!call.watch() || streams.out().checkError()) {
                 return all.stream().allMatch(Told::healthy) ? Exit.GOOD : Exit.BAD;
             }
@@ -110,7 +119,6 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
     private List<Told> look(Checkups looks, List<Watched> clusters) throws InterruptedException {
         try (var _ = streams.waiting("looking")) {
             return BatchRunner.each(clusters, cluster -> {
-                
                 var seen = looks.at(cluster, question.details());
                 return new Told(cluster, seen, question.answer(member, seen));
             });
@@ -127,7 +135,10 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
                 return told;
             }
             var seen = looks.again(told.cluster(), told.seen());
-            return new Told(told.cluster(), seen, question.followUp(member, told.seen(), seen).orElseThrow());
+            return new Told(
+                    told.cluster(),
+                    seen,
+                    question.followUp(member, told.seen(), seen).orElseThrow());
         });
         later.stream().filter(told -> !all.contains(told)).forEach(this::print);
         return later;
@@ -147,7 +158,12 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
                                 .put("text", told.report().text()),
                         told.report())),
                 ((call.watch() ? now.truncatedTo(ChronoUnit.SECONDS) + " " : "")
-                                + told.report().text() + told.report().file().filter(_ -> !call.watch()).map(_ -> "\nFor all that I saw, add --json and read the field `file`.").orElse(""))
+                                + told.report().text()
+                                + told.report()
+                                        .file()
+                                        .filter(_ -> !call.watch())
+                                        .map(_ -> "\nFor all that I saw, add --json and read the field `file`.")
+                                        .orElse(""))
                         .lines()
                         .map(Escaped::line)
                         .toList());

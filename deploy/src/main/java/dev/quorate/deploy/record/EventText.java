@@ -59,8 +59,11 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
                 mark + ": " + (acted ? "it was done, but could not be confirmed" : "failed") + after() + said(why);
             case RunEvent.Repeated(_, var step) ->
                 title(Mark.forward(step)) + ": did not hold any more, begun again";
-            case RunEvent.Diagnosed(var findings) -> findings.stream().map(finding -> finding.code().id() + ": " + finding.summary()).collect(Collectors.joining(" "));
- case RunEvent.Rebooted(var mark, var host, var boot) ->
+            case RunEvent.Diagnosed(var findings) ->
+                findings.stream()
+                        .map(finding -> finding.code().id() + ": " + finding.summary())
+                        .collect(Collectors.joining(" "));
+            case RunEvent.Rebooted(var mark, var host, var boot) ->
                 mark + ": " + host + " rebooted and is as the plan needs it; its boot id is " + boot;
             case RunEvent.Advanced(var mark, var how) -> mark + ": " + how;
             case RunEvent.NeedsPerson(var why, var choices) ->

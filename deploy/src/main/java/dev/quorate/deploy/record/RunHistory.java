@@ -128,7 +128,8 @@ public final class RunHistory {
                     RunEvent.Unknown _,
                     RunEvent.NotDone _,
                     RunEvent.Repeated _,
-                    RunEvent.Rebooted _, RunEvent.Diagnosed _,
+                    RunEvent.Rebooted _,
+                    RunEvent.Diagnosed _,
                     RunEvent.Verified _,
                     RunEvent.Failed _ -> "step";
             case RunEvent.Permitted _,
@@ -157,7 +158,7 @@ public final class RunHistory {
             case RunEvent.Advanced(var mark, _) -> Optional.of(mark);
             case RunEvent.Repeated(var mark, _) -> Optional.of(mark);
             case RunEvent.Rebooted(var mark, _, _) -> Optional.of(mark);
- case RunEvent.Diagnosed _ -> Optional.empty();
+            case RunEvent.Diagnosed _ -> Optional.empty();
             case RunEvent.Heard(var mark, _, _) -> Optional.of(mark);
             case RunEvent.Spilled(var last, _) -> Optional.of(last.mark());
             case RunEvent.Proposed _,

@@ -89,6 +89,7 @@ final class HaltingJournal implements Journal {
             case RunEvent.Failed(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Advanced(var mark, _) -> kind + " " + mark;
             case RunEvent.Repeated(var mark, _) -> kind + " " + mark;
+            case RunEvent.Diagnosed _ -> kind;
             case RunEvent.Rebooted(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Heard(var mark, _, _) -> kind + " " + mark;
             case RunEvent.Spilled(var last, _) -> kind + " " + last.mark();

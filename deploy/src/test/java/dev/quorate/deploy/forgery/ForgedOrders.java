@@ -130,7 +130,8 @@ public record ForgedOrders(ChatFixture fixture, long seed) {
             case Notice.Timed(var answer, _) -> no(new Outgoing(outgoing.place(), answer));
             case Notice.Offered(var text, _) ->
                 Optional.of(SeenRefusal.told(account, text.replaceFirst(".*(Plan .*) at .*", "$1")));
-            case Notice.Refused(var refusal, _, _) -> Optional.of(SeenRefusal.told(account, said(refusal.why())));
+            case Notice.Refused(var refusal, _, _) ->
+                Optional.of(SeenRefusal.told(account, said(refusal.why())));
             case Notice.Answered(var text, _)
             when text.contains(OrderForger.NOT_THERE) -> Optional.of(SeenRefusal.told(account, OrderForger.NOT_THERE));
             default -> Optional.empty();

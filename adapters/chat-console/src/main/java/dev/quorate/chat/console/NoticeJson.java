@@ -49,10 +49,13 @@ record NoticeJson(Instant at, Place place) {
 
     private ObjectNode refusal(Notice.Refused refused) {
         var refusal = refused.refusal();
-        return FindingsJson.add(fields("refusal", "", "", 0, "", refusal.text())
-                .with("what", refusal.what())
-                .with("why", refusal.why())
-                .with("instead", refusal.instead()).node(), refused.findings());
+        return FindingsJson.add(
+                fields("refusal", "", "", 0, "", refusal.text())
+                        .with("what", refusal.what())
+                        .with("why", refusal.why())
+                        .with("instead", refusal.instead())
+                        .node(),
+                refused.findings());
     }
 
     private ObjectNode vote(Notice.VoteCast vote) {

@@ -1,0 +1,62 @@
+package dev.quorate.core.question;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.finding.Report;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// A member whose etcd runs and does not answer, for a reason that no detector knows.
+class UnknownCauseTest {
+    private static final String ERROR = "{\"level\":\"error\",\"msg\":\"the moon is in the wrong phase\"}";
+
+    private final Report report = new Diagnose()
+            .answer(
+                    Optional.empty(),
+                    Scene.of(3)
+                            .silent(2, EndpointView.Silence.OTHER, "it answers with nonsense")
+                            .host(2, host -> {
+                                host.environment.put("ETCD_INITIAL_CLUSTER_TOKEN", "hunter2");
+                                host.environment.put("ETCD_SNAPSHOT_COUNT", "77");
+                            })
+                            .state()
+                            .with(new Examination(
+                                    Map.of(
+                                            Scene.address(2),
+                                            new HostExam(List.of(
+                                                    new LogLine(Scene.AT.minusSeconds(9), ERROR),
+                                                    new LogLine(
+                                                            Scene.AT.minusSeconds(5),
+                                                            "{\"level\":\"info\",\"msg\":\"all is calm\"}")))),
+                                    Map.of())));
+
+    @Test
+    void it_says_so_quotes_the_last_errors_and_advises_no_plan() {
+        assertThat(report.text())
+                .contains("10.0.1.2 is down, and I do not know why.", "| 02:11:31 UTC  the moon is in the wrong phase")
+                .doesNotContain("all is calm", "replace member", "recover cluster");
+        assertThat(report.buttons()).containsExactly("logs 10.0.1.2");
+    }
+
+    @Test
+    void the_file_has_the_whole_log_and_only_known_settings() {
+        assertThat(report.file().orElseThrow().text())
+                .contains(ERROR, "all is calm", "ETCD_SNAPSHOT_COUNT=77", "it answers with nonsense")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void somebody_who_is_not_listed_gets_no_line_of_the_log() {
+        var told = report.withoutLogs();
+
+        assertThat(told.toString()).contains("10.0.1.2 is down").doesNotContain("moon");
+        assertThat(told.file()).isEmpty();
+    }
+}

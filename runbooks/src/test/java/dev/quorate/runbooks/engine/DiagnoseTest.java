@@ -1,0 +1,169 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.Golden;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// What people are told about a simulated cluster, and that following it helps.
+class DiagnoseTest {
+    private final RehearsalBot bot = new RehearsalBot(3);
+
+    @AfterEach
+    void close() {
+        bot.close();
+    }
+
+    @Test
+    void a_wiped_member_gets_its_cause_and_the_button_repairs_it() throws InterruptedException {
+        bot.cluster.wipe(2);
+
+        var report = report("alice", "diagnose");
+
+        Golden.matches(
+                "diagnose-wiped",
+                report.text() + "\n\n" + report("alice", "health").text());
+        assertThat(report.buttons()).containsExactly("replace member 10.0.1.2");
+        bot.runs(report.buttons().getFirst());
+        assertThat(bot.outcome())
+                .isInstanceOfSatisfying(
+                        Notice.RunChanged.class, end -> assertThat(end.state()).isEqualTo(RunState.DONE));
+        assertThat(report("alice", "health").findings()).isEmpty();
+    }
+
+    @Test
+    void the_card_names_the_cause_that_needs_the_plan() throws InterruptedException {
+        bot.cluster.wipe(2);
+
+        assertThat(remarks("replace member 10.0.1.2"))
+                .anyMatch(remark -> remark.startsWith(
+                        Plan.CAUSE + report().findings().getFirst().summary()))
+                .noneMatch(remark -> remark.startsWith(Plan.MILDER));
+    }
+
+    @Test
+    void a_heavier_plan_than_the_cause_needs_has_the_milder_cure_on_its_card() throws InterruptedException {
+        bot.cluster.kill(2);
+        bot.cluster.giveToRoot(2);
+
+        assertThat(remarks("remove member 10.0.1.2"))
+                .anyMatch(remark -> remark.startsWith(Plan.MILDER) && remark.contains("`fix owner on 10.0.1.2`"));
+    }
+
+    @Test
+    void a_refusal_carries_the_finding_and_its_cure() throws InterruptedException {
+        bot.cluster.kill(2);
+        bot.cluster.giveToRoot(2);
+
+        var refused = (Notice.Refused) bot.reply("alice", "replace member 10.0.1.2");
+
+        assertThat(refused.findings())
+                .extracting(Finding::code)
+                .containsExactly(report().findings().getFirst().code());
+        assertThat(refused.commands()).containsExactly("fix owner on 10.0.1.2");
+    }
+
+    @Test
+    void members_that_its_own_run_has_stopped_are_cured_by_that_run() throws InterruptedException {
+        var plan = bot.plan("restart member 10.0.1.2");
+        bot.interceptor.before("Fence", () -> bot.stops("bob"));
+        bot.approve(plan);
+        bot.awaits(RunState.STOPPED);
+
+        var report = report();
+
+        assertThat(report.findings()).extracting(finding -> finding.code().id()).containsExactly("own-run-halted");
+        assertThat(report.text())
+                .contains("\n  resume " + plan, "\n  abort " + plan)
+                .doesNotContain("recover cluster", "replace member");
+    }
+
+    @Test
+    void a_majority_that_is_only_stopped_is_not_recovered_by_force() throws InterruptedException {
+        bot.cluster.kill(2);
+        bot.cluster.kill(3);
+
+        assertThat(report().text())
+                .startsWith("prod-eu is without quorum")
+                .doesNotContain("recover cluster", "replace member");
+    }
+
+    @Test
+    void a_majority_without_data_is_recovered_from_the_survivor() throws InterruptedException {
+        bot.cluster.wipe(1);
+        bot.cluster.wipe(2);
+
+        assertThat(report().buttons()).containsExactly("recover cluster from 10.0.1.3");
+        assertThat(report().text()).doesNotContain("replace member");
+    }
+
+    @Test
+    void hosts_that_do_not_answer_get_both_explanations_and_no_button() throws InterruptedException {
+        bot.cluster.powerOff(1);
+        bot.cluster.powerOff(2);
+
+        assertThat(report().text())
+                .contains("Either the hosts are down, or the network is split", "Only if they are gone for good");
+        assertThat(report().buttons()).isEmpty();
+    }
+
+    @Test
+    void when_nothing_answers_it_does_not_blame_the_cluster() throws InterruptedException {
+        List.of(1, 2, 3).forEach(bot.cluster::powerOff);
+
+        assertThat(report().text())
+                .startsWith("I cannot see prod-eu.")
+                .doesNotContain("recover cluster", "restore cluster");
+    }
+
+    @Test
+    void a_member_is_named_in_any_way_also_without_a_quorum() throws InterruptedException {
+        var id = bot.cluster.memberOn(3);
+        bot.cluster.kill(2);
+        bot.cluster.kill(3);
+
+        for (var word : List.of("10.0.1.3", "NODE3", id.hex())) {
+            assertThat(report("alice", "diagnose " + word).buttons()).as(word).containsExactly("start member 10.0.1.3");
+        }
+        assertThat(report("alice", "diagnose node7").text()).contains("No member is called `node7`");
+    }
+
+    @Test
+    void a_healthy_cluster_is_measured_again_and_a_script_is_told_to_wait() throws InterruptedException {
+        assertThat(report().moreFollows()).isTrue();
+
+        var second = (Notice.Reported) bot.chat.await(
+                told -> told instanceof Notice.Reported said && !said.report().moreFollows(), Duration.ofSeconds(30));
+
+        assertThat(second.report().verdict()).isEqualTo(Report.Verdict.HEALTHY);
+    }
+
+    private List<String> remarks(String ask) throws InterruptedException {
+        return ((Notice.CardShown) bot.reply("alice", ask))
+                .card()
+                .request()
+                .plan()
+                .remarks();
+    }
+
+    private Report report() {
+        try {
+            return report("alice", "diagnose");
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private Report report(String who, String words) throws InterruptedException {
+        return ((Notice.Reported) bot.reply(who, words)).report();
+    }
+}
