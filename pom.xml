@@ -50,13 +50,17 @@
     <!-- palantir-java-format borrows javac's parser, whose packages are closed. For FormatTest and deploy/tools/format. -->
     <format.jvm.args>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</format.jvm.args>
     <format.paths/>
-    <!--
-      "lab" marks tests that need root and a lab of three hosts, "flavors" those that boot labs of their own, "crash" the
-      hundreds of killed bots and the hour of outage on disk, which take minutes; `mvn -Plab`, `-Pflavors` and `-Pcrash` turn the choice around.
-    -->
     <!-- Processes that run the tests of a module, each a class at a time. -->
     <test.forks>1</test.forks>
     <test.compilers>4</test.compilers>
+    <!-- For each test, and for each method that runs before or after one. -->
+    <test.deadline>10m</test.deadline>
+    <!-- For each of those processes. It ends what JUnit does not time: constructors, dynamic tests, sources of arguments. -->
+    <test.processSeconds>1800</test.processSeconds>
+    <!--
+      "lab" marks tests that need root and a lab of three hosts, "flavors" those that boot labs of their own, "crash" the
+      killed bots and the hour of outage on disk, which take minutes; `mvn -Plab`, `-Pflavors` and `-Pcrash` turn the choice around.
+    -->
     <test.groups/>
     <test.excludedGroups>lab,flavors,crash,long</test.excludedGroups>
     <!--
@@ -536,6 +540,14 @@
             <!-- The other collector's threads take a fifth of the processors' time from the tests. -->
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test.deadline}</junit.jupiter.execution.timeout.default>
+              <!-- In the test's own thread JUnit could only interrupt, and a blocked read ignores that. -->
+              <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
+            </systemPropertyVariables>
+            <forkedProcessTimeoutInSeconds>${test.processSeconds}</forkedProcessTimeoutInSeconds>
+            <!-- The same order on every machine. In deploy it also starts the longest classes early. -->
+            <runOrder>alphabetical</runOrder>
             <!-- Every class is looked at, whatever its name: with the default patterns a test with an unusual name never ran. -->
             <includes>
               <include>**/*.java</include>
@@ -677,9 +689,12 @@
       </build>
     </profile>
     <profile>
-      <!-- Tests on real hosts, as root: `mvn -Plab verify`. Only deploy has them, so the other modules may find none. -->
+      <!-- Tests on real hosts, as root: `mvn -Plab verify`. Only deploy has them, so the other modules start no test process. -->
       <id>lab</id>
       <properties>
+        <skipTests>true</skipTests>
+        <test.deadline>20m</test.deadline>
+        <test.processSeconds>10800</test.processSeconds>
         <test.groups>lab</test.groups>
         <test.compilers>1</test.compilers>
         <!-- What waits for minutes, or tells a story again on another kind of host: with -Dtest.excludedGroups= they are run too. -->
@@ -691,6 +706,9 @@
       <!-- Every kind of host, each test in a lab of its own, as root: `mvn -Pflavors verify`. -->
       <id>flavors</id>
       <properties>
+        <skipTests>true</skipTests>
+        <test.deadline>20m</test.deadline>
+        <test.processSeconds>10800</test.processSeconds>
         <test.groups>flavors</test.groups>
         <test.excludedGroups/>
         <test.mustExist>false</test.mustExist>
@@ -709,6 +727,8 @@
       <!-- What takes minutes and shows in numbers what each build shows in a sample: `mvn -Plong verify`. -->
       <id>long</id>
       <properties>
+        <test.deadline>2h</test.deadline>
+        <test.processSeconds>28800</test.processSeconds>
         <test.groups>long</test.groups>
         <test.excludedGroups/>
         <test.mustExist>false</test.mustExist>

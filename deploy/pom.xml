@@ -228,6 +228,7 @@
       <properties>
         <test.forks>1</test.forks>
         <!-- Here are the lab tests; finding none is an error. -->
+        <skipTests>false</skipTests>
         <test.mustExist>true</test.mustExist>
       </properties>
       <build>
@@ -251,6 +252,7 @@
       <properties>
         <test.forks>1</test.forks>
         <!-- Here are the tests of every kind of host; finding none is an error. -->
+        <skipTests>false</skipTests>
         <test.mustExist>true</test.mustExist>
       </properties>
       <build>

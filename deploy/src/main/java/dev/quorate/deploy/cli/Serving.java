@@ -75,7 +75,10 @@ final class Serving {
     private void serveUnlessStopped() throws CannotListen, InterruptedException {
         var hook = new Thread(this::stop, "stop");
         Runtime.getRuntime().addShutdownHook(hook);
-        SighupHandler.calls(this::reload);
+        if (!SighupHandler.calls(this::reload)) {
+            LOG.warn("This process cannot receive SIGHUP, so it cannot reload. Restart it to apply a changed"
+                    + " configuration.");
+        }
         try {
             serve();
         } catch (CannotListen | InterruptedException | RuntimeException | Error e) {
@@ -115,7 +118,7 @@ final class Serving {
         try {
             var read = ConfigurationFile.read(file);
             if (!read.store().equals(configuration.store())) {
-                throw new InvalidValue("another store takes a restart");
+                throw new InvalidValue("`store` has changed. Restart the bot to apply that.");
             }
             LOG.info("reloading {}", file);
             reloaded = Optional.of(read);

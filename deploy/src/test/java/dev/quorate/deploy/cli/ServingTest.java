@@ -54,6 +54,10 @@ final class ServingTest {
     }
 
     private static Process serve(Path config, String classPath) throws IOException {
+        return command(config, classPath).start();
+    }
+
+    private static ProcessBuilder command(Path config, String classPath) {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
                         "--enable-native-access=ALL-UNNAMED",
@@ -64,8 +68,7 @@ final class ServingTest {
                         "serve",
                         "--config",
                         config.toString())
-                .redirectErrorStream(true)
-                .start();
+                .redirectErrorStream(true);
     }
 
     /// Everything that the bot prints up to a line with these words.
@@ -105,6 +108,20 @@ final class ServingTest {
             reload(folder, "store: []");
             assertThat(linesUntil(reader, "not reloaded").getLast()).contains("store: not a text");
             reload(folder, ConfigurationFolder.CONSOLE_ONLY.replace("chat.sock", "quorate.yaml/chat.sock"));
+            assertThat(linesUntil(reader, "ready,").getLast()).endsWith("other.sock");
+        }
+    }
+
+    @Test
+    void a_bot_that_was_started_under_nohup_reloads_too() throws IOException, InterruptedException {
+        bot.destroyForcibly();
+        var folder = ConfigurationFolder.in(Files.createDirectory(temporary.resolve("nohup")));
+        var command = command(folder.write(ConfigurationFolder.CONSOLE_ONLY), System.getProperty("java.class.path"));
+        command.command().addFirst("nohup");
+        bot = command.start();
+        try (var reader = bot.inputReader()) {
+            linesUntil(reader, "ready,");
+            reload(folder, ConfigurationFolder.CONSOLE_ONLY.replace("chat.sock", "other.sock"));
             assertThat(linesUntil(reader, "ready,").getLast()).endsWith("other.sock");
         }
     }

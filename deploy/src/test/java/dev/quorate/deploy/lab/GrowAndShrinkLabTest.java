@@ -15,7 +15,9 @@ final class GrowAndShrinkLabTest {
         Lab.shut();
     }
 
-    /// The story of Container Linux's document: five hosts, a discovery token for three.
+    /// The story of Container Linux's document: five hosts, a discovery token for three. A regular build promotes one
+    /// proxy, in the next story.
+    @Tag("patient")
     @Test
     void two_proxies_become_voters_one_after_the_other() throws InterruptedException, IOException {
         try (var fixture = LabFixture.on(Kind.of("etcd2", "bookworm"), 5, "--members", "3")) {
@@ -41,12 +43,13 @@ final class GrowAndShrinkLabTest {
         }
     }
 
+    /// A regular build adds and removes a member in [ProceduresLabTest].
+    @Tag("patient")
     @Test
     void a_spare_host_joins_and_a_member_leaves() throws InterruptedException, IOException {
         changesOneForAnother(Kind.of("etcd-member", "trixie"));
     }
 
-    /// Runs the same test on a kind of host that a regular build covers in another story.
     @Tag("patient")
     @Test
     void a_spare_host_joins_and_a_member_leaves_with_tls() throws InterruptedException, IOException {

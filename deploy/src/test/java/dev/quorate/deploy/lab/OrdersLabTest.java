@@ -63,6 +63,8 @@ final class OrdersLabTest {
         assertThat(Lab.footprint()).isEqualTo(before);
     }
 
+    /// A regular build updates the package in the middle of a run, in `deploy/testbed/first-run`.
+    @Tag("patient")
     @Test
     void a_bot_that_is_told_to_end_parks_its_run_and_goes_on_when_it_is_back() throws InterruptedException {
         var aftermath = new MembershipAudit();

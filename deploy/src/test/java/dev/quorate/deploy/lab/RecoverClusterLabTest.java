@@ -18,16 +18,15 @@ final class RecoverClusterLabTest {
     }
 
     static Stream<Kind> kinds() {
-        return Stream.of(Kind.of("etcd2", "trixie").withTls());
-    }
-
-    static Stream<Kind> kindsOfOtherStories() {
         return Stream.of(
+                Kind.of("etcd2", "trixie").withTls(),
                 Kind.of("etcd2", "bookworm"),
                 Kind.of("config-file", "bookworm").withTls(),
                 Kind.of("etcd-member", "trixie"));
     }
 
+    /// A regular build recovers in the next story, in [ProceduresLabTest] and in the short proof.
+    @Tag("patient")
     @ParameterizedTest(name = "{0}")
     @MethodSource("kinds")
     void one_survivor_of_three_dead_members_becomes_a_cluster_of_three(Kind kind) throws InterruptedException {
@@ -35,14 +34,6 @@ final class RecoverClusterLabTest {
             Lab.put("story", "written before");
             losesTwoDisksAndRecovers(fixture);
         }
-    }
-
-    /// Runs the same test on the kinds of host that a regular build covers in other stories.
-    @Tag("patient")
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("kindsOfOtherStories")
-    void one_survivor_becomes_a_cluster_of_three_there_too(Kind kind) throws InterruptedException {
-        one_survivor_of_three_dead_members_becomes_a_cluster_of_three(kind);
     }
 
     private static void losesTwoDisksAndRecovers(LabFixture fixture) throws InterruptedException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,12 @@ final class FreshMachineTest {
         return run(System.getenv("PATH"), "bash", temporary + "/deploy/" + script);
     }
 
+    private ScriptResult test(String... scope) throws IOException, InterruptedException {
+        program("deploy/tools/etcd-binary", "echo /bin/true");
+        var line = Stream.concat(Stream.of("bash", temporary + "/deploy/test"), Stream.of(scope));
+        return run(System.getenv("PATH"), line.toArray(String[]::new));
+    }
+
     private ScriptResult run(String path, String... line) throws IOException, InterruptedException {
         var command = new ProcessBuilder(line);
         var environment = command.environment();
@@ -82,29 +89,60 @@ final class FreshMachineTest {
 
     @Test
     void the_test_command_names_the_tests_that_it_leaves_out() throws IOException, InterruptedException {
-        program("deploy/tools/etcd-binary", "echo /bin/true");
-        program("deploy/demo", "exit 0");
-        program("deploy/testbed/proof", "exit 0");
-        program("deploy/testbed/first-run", "exit 0");
-        var ended = run("test");
+        var ended = test();
         assertThat(ended.code()).isZero();
         assertThat(ended.said())
-                .contains("LEFT OUT", "mvn -Plong ", "-Dtest.groups=patient ")
-                .endsWith("\n6 passed, 0 failed\n");
+                .contains("-Dtest.excludedGroups=patient ", "LEFT OUT", "deploy/test all")
+                .doesNotContain("-Plong")
+                .endsWith("\n7 passed, 0 failed\n");
+    }
+
+    @Test
+    void all_leaves_out_nothing() throws IOException, InterruptedException {
+        assertThat(test("all").said())
+                .containsPattern("-Plab .* -Dtest.excludedGroups= ")
+                .contains("-Plong")
+                .doesNotContain("LEFT OUT")
+                .endsWith("\n8 passed, 0 failed\n");
     }
 
     @Test
     void a_story_that_fails_beside_others_fails_the_test_command() throws IOException, InterruptedException {
-        program("deploy/tools/etcd-binary", "echo /bin/true");
         program("deploy/demo", "exit 0");
         program("deploy/lab", "[ \"$3\" != bash ] || { shift 2; exec \"$@\"; }");
         program("deploy/testbed/proof", "echo lost; exit 1");
         program("deploy/testbed/first-run", "echo installed");
-        var ended = run("test");
+        var ended = test();
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.said())
                 .contains("lost\nFAILED: deploy/testbed/proof --short\ninstalled\n")
-                .endsWith("\n5 passed, 1 failed\n");
+                .endsWith("\n6 passed, 1 failed\n");
+    }
+
+    @Test
+    void a_linter_that_fails_beside_the_build_fails_the_test_command() throws IOException, InterruptedException {
+        program("bin/shellcheck", "echo SC2086; exit 1");
+        var ended = test();
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.said()).contains("SC2086\n", "failed: shell scripts\n");
+    }
+
+    @Test
+    void nothing_is_tested_after_a_build_that_failed() throws IOException, InterruptedException {
+        program("bin/mvn", "exit 1");
+        var ended = test();
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.said()).endsWith("\n0 passed, 1 failed\n");
+    }
+
+    @Test
+    void the_test_command_ends_with_the_slowest_classes() throws IOException, InterruptedException {
+        program("bin/mvn", """
+            sleep 0.05 && mkdir -p deploy/target/surefire-reports && cd deploy/target/surefire-reports
+            echo 'Tests run: 2, Failures: 0, Time elapsed: 9.512 s -- in dev.quorate.a.ShortTest' >a.txt
+            echo 'Tests run: 1, Failures: 1, Time elapsed: 120.3 s <<< FAILURE! -- in dev.quorate.b.LongTest' >b.txt\
+            """);
+        assertThat(test("quick").said()).contains("classes:\n   120 s  b.LongTest\n     9 s  a.ShortTest\n");
     }
 
     @Test
@@ -125,9 +163,6 @@ final class FreshMachineTest {
     @Test
     void after_su_without_a_dash_root_s_programs_are_found_all_the_same() throws IOException, InterruptedException {
         program("deploy/tools/etcd-binary", "echo /bin/true");
-        program("deploy/demo", "exit 0");
-        program("deploy/testbed/proof", "exit 0");
-        program("deploy/testbed/first-run", "exit 0");
         program("bin/mvn", "echo \"looks in $PATH.\"");
         assertThat(run(USERS_PATH, "bash", temporary + "/deploy/test").said()).contains(":/usr/sbin:/sbin.\n");
         program("bin/uname", "echo \"$PATH\"");
