@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -78,7 +79,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
         var time = new Time(deadline);
         return port(generation(endpoint, deadline)).mayAdminister(endpoint, time.left());
     }

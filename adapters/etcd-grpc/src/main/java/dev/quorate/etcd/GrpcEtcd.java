@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -81,10 +82,8 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     }
 
     @Override
-    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
-        return calling.within(deadline, () -> rootCheck.denial(endpoint, deadline))
-                .flatMap(why -> why)
-                .map(SilenceCause::clause);
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return calling.within(deadline, () -> rootCheck.of(endpoint, deadline)).orElse(RootCheck.UNANSWERED);
     }
 
     @Override

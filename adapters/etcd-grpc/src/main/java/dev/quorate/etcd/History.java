@@ -74,12 +74,17 @@ final class History {
         }
     }
 
-    /// Decides by the key's create revision, which survives compaction if the key still exists.
+    /// Decides by the key's revisions, which survive compaction if the key still exists.
     private static Shared byItsBeginning(StoredChange change, KVGrpc.KVBlockingStub keys) {
         return at(NOW, change, keys)
                 .filter(key -> !change.deletion() && key.getCreateRevision() <= change.revision())
-                .map(key ->
-                        said(key.getCreateRevision() == change.created() && key.getModRevision() >= change.revision()))
+                .map(key -> {
+                    if (key.getCreateRevision() != change.created() || key.getModRevision() < change.revision()) {
+                        return Shared.NO;
+                    }
+                    // An old key that is written again and again, like a lock, has a later change in any history.
+                    return change.creation() || key.getModRevision() == change.revision() ? Shared.YES : Shared.UNKNOWN;
+                })
                 .orElse(Shared.UNKNOWN);
     }
 

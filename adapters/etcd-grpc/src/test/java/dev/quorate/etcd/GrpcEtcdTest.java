@@ -111,6 +111,25 @@ final class GrpcEtcdTest extends EtcdV3Contract {
         }
     }
 
+    /// A lock is renewed in any history, so that a later change of it proves nothing.
+    @Test
+    void a_key_that_was_written_again_does_not_vouch_for_a_compacted_change() throws Exception {
+        var at = cluster.endpoints().getFirst();
+        try (var client = Client.builder().endpoints(URI.create(at.toString())).build()) {
+            var lock = ByteSequence.from("lock", UTF_8);
+            var keys = client.getKVClient();
+            var created = keys.put(lock, lock).get().getHeader().getRevision();
+            keys.put(lock, lock).get();
+            keys.compact(keys.put(lock, lock).get().getHeader().getRevision()).get();
+            var key = HexFormat.of().formatHex(lock.getBytes());
+
+            assertThat(etcd.has(new StoredChange(key, created + 1, created), at, Duration.ofSeconds(5)))
+                    .isEqualTo(Shared.UNKNOWN);
+            assertThat(etcd.has(new StoredChange(key, created, created), at, Duration.ofSeconds(5)))
+                    .isEqualTo(Shared.YES);
+        }
+    }
+
     /// The end of a copy that has created these two keys, the first at this revision.
     private static StoredChange endingWith(long revision, String first, String second) {
         var last = HexFormat.of().formatHex(second.getBytes(UTF_8));

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.EndpointView.Current;
 import dev.quorate.core.cluster.EndpointView.NotCurrent;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import java.io.IOException;
@@ -86,10 +87,10 @@ final class LoginInRepairTest {
         until(etcd, first, LoginInRepairTest::isCurrent);
         Users.require(first, new Trust(tls(made, "root")));
 
-        assertThat(etcd.mayAdminister(first, PATIENCE)).isEmpty();
+        assertThat(etcd.mayAdminister(first, PATIENCE)).isEqualTo(new Probe.Result.Met());
         for (var name : List.of("guest", "stranger")) {
             assertThat(bot(tls(made, name), Optional.empty()).mayAdminister(first, PATIENCE))
-                    .contains("permission denied: the configured user needs the role root");
+                    .isEqualTo(new Probe.Result.Unmet("permission denied: the configured user needs the role root"));
         }
         joinsAndIsPromoted(etcd, etcd);
     }

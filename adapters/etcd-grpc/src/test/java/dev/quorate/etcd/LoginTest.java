@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,18 +70,27 @@ final class LoginTest {
     }
 
     @Test
+    void a_member_that_does_not_answer_confirms_no_rights() throws IOException {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var url = new Url("http", "127.0.0.1", silent.getLocalPort());
+            assertThat(as(Optional.empty()).mayAdminister(url, Duration.ofMillis(200)))
+                    .isInstanceOf(Probe.Result.Untried.class);
+        }
+    }
+
+    @Test
     void only_root_may_change_the_members_and_asking_writes_nothing() {
-        assertThat(as(Optional.empty()).mayAdminister(endpoint, DEADLINE)).isEmpty();
+        assertThat(as(Optional.empty()).mayAdminister(endpoint, DEADLINE)).isEqualTo(new Probe.Result.Met());
         requireLogin();
         assertThat(as(Optional.of(Users.GUEST)).mayAdminister(endpoint, DEADLINE))
-                .contains("permission denied: the configured user needs the role root");
+                .isEqualTo(new Probe.Result.Unmet("permission denied: the configured user needs the role root"));
         assertThat(as(Optional.empty()).mayAdminister(endpoint, DEADLINE))
-                .contains("permission denied: etcd asks for a user and none is configured");
+                .isEqualTo(new Probe.Result.Unmet("permission denied: etcd asks for a user and none is configured"));
 
         var root = as(Optional.of(ROOT));
         var first = index(root);
         var perLook = index(root) - first;
-        assertThat(root.mayAdminister(endpoint, DEADLINE)).isEmpty();
+        assertThat(root.mayAdminister(endpoint, DEADLINE)).isEqualTo(new Probe.Result.Met());
         assertThat(index(root)).isEqualTo(first + 2 * perLook);
     }
 

@@ -80,6 +80,7 @@ record HostTrial(Redaction redaction, String walDirectory) {
             case Probe.Directory(_, var path) -> provided(ScriptArguments.isPath(path), "directory", path);
             case Probe.RootsDirectory(_, var path) -> provided(ScriptArguments.isPath(path), "roots", path);
             case Probe.MovableData(_, var path) -> provided(ScriptArguments.isPath(path), "movable", path);
+            case Probe.UnusedData(_, var path) -> provided(ScriptArguments.isPath(path), "unused", path);
             case Probe.WritableData(_, var path) -> provided(ScriptArguments.isPath(path), "writable", path);
             case Probe.Space(_, var path, var bytes) ->
                 provided(ScriptArguments.isPath(path), "space", path, Long.toString(bytes));

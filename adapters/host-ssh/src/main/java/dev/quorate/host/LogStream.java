@@ -1,6 +1,8 @@
 package dev.quorate.host;
 
 import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.database.Bytes;
 import dev.quorate.core.database.EtcdDatabase;
 import java.io.BufferedInputStream;
@@ -27,6 +29,23 @@ final class LogStream implements StreamDrainer.Condition {
 
     private Optional<WalTail> tail = Optional.empty();
 
+    private final CommittedEntries entries;
+
+    LogStream() {
+        this(CommittedEntries.writes());
+    }
+
+    LogStream(CommittedEntries entries) {
+        this.entries = entries;
+    }
+
+    /// Compares the entry that was searched for with this one.
+    Shared has(LogEntry entry) {
+        return entries.last(0)
+                .map(found -> found.equals(entry) ? Shared.YES : Shared.NO)
+                .orElse(Shared.UNKNOWN);
+    }
+
     /// Returns the tail only if the end of the log was found.
     Optional<WalTail> tail() {
         return reading.filter(WalEnd.Found.class::isInstance).flatMap(_ -> tail);
@@ -49,7 +68,8 @@ final class LogStream implements StreamDrainer.Condition {
 
     /// Returns empty if the database is missing or unreadable.
     Optional<DatabaseEnd> database() {
-        return database;
+        var isWhole = reading.filter(WalEnd.Found.class::isInstance).isPresent();
+        return database.map(stored -> isWhole ? stored.logged(entries.last(stored.index())) : stored);
     }
 
     @Override
@@ -95,7 +115,7 @@ final class LogStream implements StreamDrainer.Condition {
         try {
             // Not closed, because that would close the channel's stream before the rest of it is read.
             var log = new BufferedInputStream(new GZIPInputStream(packed, BUFFER), BUFFER);
-            var found = WalEnd.read(log, files, end -> tail = Optional.of(end));
+            var found = WalEnd.read(log, files, end -> tail = Optional.of(end), entries::note);
             var more = log.transferTo(OutputStream.nullOutputStream());
             return found instanceof WalEnd.Found && more > 0 ? Optional.empty() : Optional.of(found);
         } catch (EOFException | ZipException e) {

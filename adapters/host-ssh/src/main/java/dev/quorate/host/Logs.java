@@ -3,6 +3,8 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView.Obstacle;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.LogRead.Damaged;
 import dev.quorate.core.port.LogRead.NotRead;
@@ -52,6 +54,19 @@ final class Logs {
     /// Returns empty if the log is in use, damaged or unreachable.
     Optional<WalTail> tail(Address host, SshConnection link, String directory, Deadline deadline) {
         return settle(Use.STOPPED, host, link, directory, deadline).tail();
+    }
+
+    /// Looks for another member's entry in this log.
+    Shared has(LogEntry entry, SshConnection link, String directory, Deadline deadline) {
+        if (!ScriptArguments.isPath(directory)) {
+            return Shared.UNKNOWN;
+        }
+        var stream = new LogStream(CommittedEntries.at(entry.index()));
+        var command =
+                Command.asked(stream.questions(), Script.LOG_END, directory, "2", "any", Long.toString(entry.index()));
+        return link.run(command.withLogIn(walDirectory), stream, deadline) instanceof Answer.Exited
+                ? stream.has(entry)
+                : Shared.UNKNOWN;
     }
 
     /// Reads a database without its log. Returns empty if it is missing, damaged or out of reach.

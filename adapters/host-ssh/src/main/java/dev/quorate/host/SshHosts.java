@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Probe;
@@ -93,6 +95,12 @@ public final class SshHosts implements HostPort, AutoCloseable {
     public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return new Logs(redaction, look.walDirectory(host))
                 .read(Logs.Use.ANY, host, link(host), dataDirectory, Deadline.in(deadline));
+    }
+
+    @Override
+    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return new Logs(redaction, look.walDirectory(host))
+                .has(entry, link(host), dataDirectory, Deadline.in(deadline));
     }
 
     @Override

@@ -16,7 +16,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
     static final long METADATA = 1;
     static final long ENTRY = 2;
     static final long STATE = 3;
-    private static final long SNAPSHOT = 5;
+    static final long SNAPSHOT = 5;
 
     record Snapshot(long index, long term) {}
 
@@ -38,18 +38,19 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
 
     /// `log` is the content of `files`, concatenated in order.
     static Reading read(InputStream log, List<WalFile> files) throws IOException {
-        return read(log, files, _ -> {});
+        return read(log, files, _ -> {}, _ -> {});
     }
 
-    /// `tail` receives the position where the last file ends.
-    static Reading read(InputStream log, List<WalFile> files, Consumer<WalTail> tail) throws IOException {
+    /// `tail` receives the position where the last file ends, and `each` every whole record.
+    static Reading read(InputStream log, List<WalFile> files, Consumer<WalTail> tail, Consumer<WalRecords.Whole> each)
+            throws IOException {
         var end = NOTHING;
         var checksum = 0;
         var removal = new OwnRemoval();
         for (var file : files) {
             var last = file.equals(files.getLast());
             var records = new WalRecords(log, file, last, checksum);
-            switch (end.scan(records, removal)) {
+            switch (end.scan(records, each.andThen(removal::note))) {
                 case ScanFailed(var why) -> {
                     return new Damaged(why);
                 }
@@ -67,16 +68,16 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
         return new NoEntry();
     }
 
-    private Scan scan(WalRecords records, OwnRemoval removal) throws IOException {
+    private Scan scan(WalRecords records, Consumer<WalRecords.Whole> each) throws IOException {
         var end = this;
         while (true) {
             switch (records.next()) {
-                case WalRecords.Whole(var type, _)
+                case WalRecords.Whole(var type, _, _)
                 when type < METADATA || type > SNAPSHOT -> {
                     return new ScanFailed("it has a record of the unknown type " + type);
                 }
                 case WalRecords.Whole whole -> {
-                    removal.note(whole);
+                    each.accept(whole);
                     end = end.after(whole.type(), whole.data());
                 }
                 case WalRecords.End _ -> {

@@ -45,8 +45,8 @@ final class WalRecords {
     /// The result of reading the next record.
     sealed interface Next {}
 
-    /// `data` is complete only in a short record.
-    record Whole(long type, ProtoFields data) implements Next {}
+    /// `data` is complete only in a short record. `start` has its first bytes in any case.
+    record Whole(long type, ProtoFields data, ByteBuffer start) implements Next {}
 
     /// No more records.
     record End() implements Next {}
@@ -103,7 +103,7 @@ final class WalRecords {
             torn |= hasEmptySector(piece, from);
         }
         return fits(record, sum)
-                ? new Whole(record.number(1), ProtoFields.of(record.bytes(3)))
+                ? new Whole(record.number(1), ProtoFields.of(record.bytes(3)), record.bytes(3))
                 : last && torn ? new Torn() : new Damaged("the record at byte " + start + " does not fit its checksum");
     }
 

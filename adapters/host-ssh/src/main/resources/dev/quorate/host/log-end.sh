@@ -2,16 +2,24 @@
 # `stopped`, only that of one that no process runs. Prints `begun`;
 # where there is a database, `database BYTES` and what it is asked for of it; a line `file NAME BYTES` for each of the last
 # COUNT files of the write-ahead log, an empty line, and all of them as one gzip stream: 64 MB of a log are mostly zeros.
+# With a fourth argument INDEX it leaves the database out, and sends the files that may hold that entry and its commit.
 # Exit 3: no.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
-directory=$1 count=$2 use=$3
+directory=$1 count=$2 use=$3 index=${4:-}
 no() { echo "$1" >&2; exit 3; }
 echo begun
 
 set -- "${QUORATE_WAL:-$directory/member/wal}"/????????????????-????????????????.wal
 [ -f "$1" ] || no "$directory holds no log in member/wal"
+first_index() { name=${1%.wal}; echo $((0x${name##*-})); }
+if [ -n "$index" ]; then
+  while [ $# -gt 1 ] && [ "$(first_index "$2")" -le "$index" ]; do shift; done
+  [ "$(first_index "$1")" -le "$index" ] || no "the log in $directory begins after entry $index"
+  # The commit follows its entry closely, so the next file is rarely worth its 64 MB.
+  if [ $# -gt 1 ] && [ "$(first_index "$2")" -le $((index + 1000)) ]; then set -- "$1" "$2"; else set -- "$1"; fi
+fi
 while [ $# -gt "$count" ]; do shift; done
 command -v gzip >/dev/null || no "it has no gzip"
 
@@ -33,7 +41,7 @@ done
 
 # The database may have gigabytes, and the caller needs a few pages. A line `OFFSET LENGTH` on stdin gives a line of base64.
 database=$directory/member/snap/db
-if [ -f "$database" ]; then
+if [ -f "$database" ] && [ -z "$index" ]; then
   echo "database $(stat -L -c %s -- "$database")"
   while read -r offset length; do
     dd if="$database" iflag=skip_bytes,count_bytes,fullblock skip="$offset" count="$length" bs=64K status=none | base64 -w 0

@@ -21,8 +21,13 @@ keeper_of() {
 }
 # Whether etcd runs as root here: the data is root's, and the directory that of a user without a process, who lays nothing.
 is_roots() {
-  [ -O "$1/member" ] && [ ! -L "$1/member" ] && [ ! -L "$1" ] && [ -z "$(keeper_of "${1%/*}")" ] &&
+  { [ -O "$1/member" ] || is_written_by_root "$1"; } && [ ! -L "$1/member" ] && [ ! -L "$1" ] && [ -z "$(keeper_of "${1%/*}")" ] &&
     ! has_process "$keeper"
+}
+# Data that was restored for the directory's user, and that an etcd has since used as root. That user cannot read it all.
+is_written_by_root() {
+  [ -n "$(find "$1/member/wal" "$1/member/snap" -type f -user root -links 1 -print -quit 2>/dev/null)" ] &&
+    [ -z "$(find "$1" -type l -print -quit)" ]
 }
 has_process() { [ -n "$(find /proc -maxdepth 1 -user "$1" -print -quit)" ]; }
 keeper=$(keeper_of "$1")

@@ -51,6 +51,22 @@ try_movable() {
   done
 }
 
+# Whether the process ends by itself before the data is touched: etcd, which a step stops first, or a reader of ours.
+goes_away() { # PID
+  case $(cat "/proc/$1/comm") in etcd | etcd2 | '') return 0 ;; esac
+  [ -z "$(find "/proc/$1/fd" -lname '*.wal' -perm -200 -print -quit)" ] || return 0
+  parent=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$1/status")
+  tr '\0' '\n' <"/proc/$parent/cmdline" | grep -qxE 'log-end|database-end|read-ahead'
+}
+
+# Finds what rename-data.sh and copy-data.sh would refuse for.
+try_unused() {
+  real=$(readlink -f -- "$1") && [ -d "$real" ] || return 0
+  for holder in $(find /proc/[0-9]*/fd /proc/[0-9]*/cwd -lname "$real/*" 2>/dev/null | cut -d/ -f3 | sort -u); do
+    goes_away "$holder" 2>/dev/null || [ ! -d "/proc/$holder" ] || no "process $holder ($(cat "/proc/$holder/comm")) holds files in $1"
+  done
+}
+
 try_writable() {
   on_data "$1" >/dev/null
   try_directory "$1"

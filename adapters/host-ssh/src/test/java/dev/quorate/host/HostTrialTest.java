@@ -104,6 +104,25 @@ final class HostTrialTest {
     }
 
     @Test
+    void a_process_that_stands_in_the_data_is_named_unless_it_is_etcd() throws Exception {
+        var member = Files.createDirectory(files.resolve("member"));
+        var unused = new Probe.UnusedData(HOST, files.toString());
+        var etcd = Files.createSymbolicLink(temporary.resolve("etcd"), Path.of("/bin/sh"));
+        var own = new ProcessBuilder(etcd.toString()).directory(member.toFile()).start();
+        try {
+            assertThat(result(unused)).isEqualTo(MET);
+            var shell = new ProcessBuilder("sh").directory(member.toFile()).start();
+            try {
+                assertThat(result(unused)).isEqualTo(unmet("process " + shell.pid() + " (sh) holds files in " + files));
+            } finally {
+                shell.destroy();
+            }
+        } finally {
+            own.destroy();
+        }
+    }
+
+    @Test
     void space_is_measured_where_a_missing_directory_would_be_made() {
         assertThat(result(new Probe.Space(HOST, files + "/etcd", 1))).isEqualTo(MET);
         assertThat(result(new Probe.Space(HOST, files + "/etcd", 1L << 60)).toString())

@@ -94,6 +94,20 @@ final class IntruderTest {
         assertThat(Files.exists(temporary.resolve("elsewhere/member.x1"))).isEqualTo(!SmallDisk.isRoot());
     }
 
+    /// An earlier release restored the data for the directory's user, and etcd has since added files as root.
+    @Test
+    void data_that_is_partly_roots_is_copied_whole() throws Exception {
+        give(data, SmallDisk.isRoot() ? "54321" : INTRUDER);
+        Files.setPosixFilePermissions(
+                Files.writeString(data.resolve("member/wal/0.tmp"), "root's"),
+                PosixFilePermissions.fromString("rw-------"));
+
+        var ran = ScriptResult.of(Script.COPY_DATA, data.toString(), "x1");
+
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(data.resolve("member.x1/wal/0.tmp")).hasContent("root's");
+    }
+
     /// The package created the directory for its own user, and the unit names no user.
     @Test
     void the_data_of_an_etcd_that_runs_as_root_is_copied_out_of_a_directory_of_nobodys() throws Exception {

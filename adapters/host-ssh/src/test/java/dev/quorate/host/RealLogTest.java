@@ -40,7 +40,7 @@ final class RealLogTest {
 
     private Path data;
 
-    private record Ended(
+    record Ended(
             int status,
             Optional<WalEnd.Reading> reading,
             Optional<DatabaseEnd> database,
@@ -357,10 +357,12 @@ final class RealLogTest {
     }
 
     private Ended read(int count, String use) throws IOException, InterruptedException {
-        var line = Command.of(Script.LOG_END, data.toString(), Integer.toString(count), use)
-                .line("root", Duration.ofSeconds(30));
+        return run(Command.of(Script.LOG_END, data.toString(), Integer.toString(count), use), new LogStream());
+    }
+
+    static Ended run(Command command, LogStream stream) throws IOException, InterruptedException {
+        var line = command.line("root", Duration.ofSeconds(30));
         var process = new ProcessBuilder("sh", "-c", line).start();
-        var stream = new LogStream();
         var asking = Thread.ofVirtual().start(() -> ask(process, stream.questions()));
         stream.from(process.getInputStream());
         asking.join();

@@ -70,7 +70,17 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
 
     public Standing standing(Address host) {
         var standing = atAnyTime(host);
-        return isUnique(standing) && hasSameId(host) && !isClusterReadAfter(host) ? new Unread() : standing;
+        return isUnique(standing) && hasSameId(host) && !hasForked(host) && !isClusterReadAfter(host)
+                ? new Unread()
+                : standing;
+    }
+
+    /// Another change at the same revision stays another one, whenever either was read.
+    private boolean hasForked(Address host) {
+        return data(host)
+                .flatMap(DataDirectory::database)
+                .filter(stored -> stored.shared() == Shared.NO)
+                .isPresent();
     }
 
     /// Whether some copy is ahead of what the cluster answered, whenever that was. Only a later answer can confirm it.

@@ -14,6 +14,7 @@ import java.util.Set;
 /// - `learners`: the members that had no vote when it was written
 /// - `alarms`: those stored in it. They apply again at every start, also in a new cluster
 /// - `growing`: its member runs, and committed more between two readings
+/// - `lastWrite`: the last entry of its member's log that writes keys and is known to be committed
 public record DatabaseEnd(
         long revision,
         long index,
@@ -21,7 +22,8 @@ public record DatabaseEnd(
         Shared shared,
         Set<MemberId> learners,
         List<Alarm> alarms,
-        boolean growing) {
+        boolean growing,
+        Optional<LogEntry> lastWrite) {
     public DatabaseEnd {
         learners = Set.copyOf(learners);
         alarms = alarms.stream().sorted().toList();
@@ -29,7 +31,7 @@ public record DatabaseEnd(
 
     public DatabaseEnd(
             long revision, long index, Optional<StoredChange> newest, Shared shared, Set<MemberId> learners) {
-        this(revision, index, newest, shared, learners, List.of(), false);
+        this(revision, index, newest, shared, learners, List.of(), false, Optional.empty());
     }
 
     public DatabaseEnd(long revision, long index, Optional<StoredChange> newest, Shared shared) {
@@ -45,18 +47,22 @@ public record DatabaseEnd(
     }
 
     public DatabaseEnd with(Shared found) {
-        return new DatabaseEnd(revision, index, newest, found, learners, alarms, growing);
+        return new DatabaseEnd(revision, index, newest, found, learners, alarms, growing, lastWrite);
     }
 
     public DatabaseEnd with(Set<MemberId> found) {
-        return new DatabaseEnd(revision, index, newest, shared, found, alarms, growing);
+        return new DatabaseEnd(revision, index, newest, shared, found, alarms, growing, lastWrite);
     }
 
     public DatabaseEnd alarmed(List<Alarm> found) {
-        return new DatabaseEnd(revision, index, newest, shared, learners, found, growing);
+        return new DatabaseEnd(revision, index, newest, shared, learners, found, growing, lastWrite);
     }
 
     public DatabaseEnd grown() {
-        return new DatabaseEnd(revision, index, newest, shared, learners, alarms, true);
+        return new DatabaseEnd(revision, index, newest, shared, learners, alarms, true, lastWrite);
+    }
+
+    public DatabaseEnd logged(Optional<LogEntry> found) {
+        return new DatabaseEnd(revision, index, newest, shared, learners, alarms, growing, found);
     }
 }

@@ -20,6 +20,10 @@ public record StoredChange(String key, long revision, long created, SortedMap<Lo
         this(key, revision, created, new TreeMap<>());
     }
 
+    public boolean creation() {
+        return created == revision;
+    }
+
     public boolean deletion() {
         return created == 0;
     }

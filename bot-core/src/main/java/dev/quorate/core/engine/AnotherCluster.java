@@ -82,7 +82,8 @@ final class AnotherCluster {
                 seen,
                 why,
                 "Find out whose data that is. If somebody restored this cluster by hand and that is the result, write"
-                        + " `cluster-id: " + found + "` under it in my configuration and restart me. If it is another"
+                        + " `cluster-id: " + found
+                        + "` under it in my configuration and reload me (`systemctl reload quorate`). If it is another"
                         + " cluster's, stop etcd there, rename its `member` directory, keep"
                         + " it, and ask again.");
     }
@@ -121,7 +122,8 @@ final class AnotherCluster {
     }
 
     private static String pin(ClusterId found) {
-        return "; if it was rebuilt, write `cluster-id: " + found + "` under it in my configuration and restart me.";
+        return "; if it was rebuilt, write `cluster-id: " + found
+                + "` under it in my configuration and reload me (`systemctl reload quorate`).";
     }
 
     private static Refusal no(ClusterState seen, String why, String instead) {

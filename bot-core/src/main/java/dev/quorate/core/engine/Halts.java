@@ -23,9 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
-/// changed nothing. Each method returns false, because the run does not continue.
+/// changed nothing. Each method returns whether the run continues, which it does only to take itself back.
 record Halts(RunId run, Ledger ledger, DetailedLook closer) {
     private static final int MOST_FINDINGS = 2;
+
+    /// How the record shows that a run has taken itself back.
+    static final RunEvent TAKEN_BACK = new RunEvent.AbortAsked("Quorate");
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
     boolean failed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
@@ -40,6 +43,20 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
 
     boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)
             throws InterruptedException {
+        if (Drift.isQuorumBack(strange)
+                && progress.touched()
+                && !progress.mark().isBack()
+                && progress.pointsPassed().isEmpty()) {
+            // Clients write again, and nobody has approved the loss of that.
+            ledger.append(
+                    run,
+                    new RunEvent.Failed(
+                            progress.mark(),
+                            "the cluster has a quorum again, and this plan is for one without",
+                            false));
+            return takeBack();
+        }
+
         if (progress.touched()) {
             diagnose(progress, seen);
         }
@@ -71,6 +88,12 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
         if (!causes.isEmpty()) {
             ledger.append(run, new RunEvent.Diagnosed(causes));
         }
+    }
+
+    /// Undoes the steps of a plan whose reason is gone.
+    boolean takeBack() {
+        ledger.append(run, TAKEN_BACK);
+        return true;
     }
 
     boolean close(String why) {

@@ -9,12 +9,12 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// Remembers the member list that an endpoint reported last, for completion while typing. No decision uses it.
@@ -57,7 +57,7 @@ final class LastSeen implements EtcdPort {
     }
 
     @Override
-    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
         return etcd.mayAdminister(endpoint, deadline);
     }
 

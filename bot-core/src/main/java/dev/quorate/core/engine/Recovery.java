@@ -75,7 +75,10 @@ final class Recovery {
         if (now.state() == RunState.WAITING) {
             compare(now);
         } else if (queue.isEmpty()) {
-            needsPerson(now, "Its cluster is not in my configuration. Put it back and restart me.", List.of());
+            needsPerson(
+                    now,
+                    "Its cluster is not in my configuration. Put it back and reload me (`systemctl reload quorate`).",
+                    List.of());
         } else if (now.choices().isEmpty()) {
             needsPerson(
                     now,

@@ -29,9 +29,6 @@ import org.slf4j.LoggerFactory;
 final class Runner {
     private static final Logger LOG = LoggerFactory.getLogger(Runner.class);
 
-    /// Who aborts a run that takes itself back.
-    private static final String MYSELF = "Quorate";
-
     private final Permit permit;
     private final RunId run;
     private final Ledger ledger;
@@ -138,17 +135,13 @@ final class Runner {
                                 + HaltedRunText.ofFirstAbort(progress)));
                 yield false;
             }
-            case Next.Ask(var mark)
-            when isReasonGone(progress, mark) -> {
-                ledger.append(run, new RunEvent.AbortAsked(MYSELF));
-                yield true;
-            }
+            case Next.Ask(var mark) when isReasonGone(progress, mark) -> halts.takeBack();
             case Next.Ask _ -> steps.ask(progress);
             case Next.Finish _ ->
                 close(RunState.DONE, Summary.done(progress, ledger.journal().entries(run), clock.now()));
             case Next.GiveUp _ ->
                 close(
-                        RunState.FAILED,
+                        isVoid(progress) ? RunState.VOID : RunState.FAILED,
                         HaltedRunText.afterAbort(progress)
                                 + whyTakenBack()
                                 + SetAsideText.of(
@@ -170,12 +163,19 @@ final class Runner {
                 && hopeless;
     }
 
+    /// A plan whose reason has gone has not failed, provided that all of it was undone.
+    private boolean isVoid(Progress progress) {
+        return progress.mark().step() < 1
+                && progress.left().isEmpty()
+                && !whyTakenBack().isEmpty();
+    }
+
     private String whyTakenBack() {
         var why = "";
         for (var entry : ledger.journal().entries(run)) {
             if (entry.event() instanceof RunEvent.Failed failed) {
                 why = failed.why();
-            } else if (entry.event().equals(new RunEvent.AbortAsked(MYSELF))) {
+            } else if (entry.event().equals(Halts.TAKEN_BACK)) {
                 return " I took it back myself: " + why + ".";
             }
         }

@@ -108,7 +108,7 @@ final class StepRunner implements AutoCloseable {
         if (!attempt.mark().isBack() && Reboot.beforeNext(progress, seen) instanceof Verdict.Not(var why, var never)) {
             return (never ? hasRebooted() : pauseForRetry(seen)) || refused(progress, attempt.mark(), why, never);
         }
-        if (trials.isDue(attempt.mark())) {
+        if (trials.isDue(progress, attempt.mark())) {
             return tryNeeds(progress, attempt.mark(), seen);
         }
         return isHeldBack() || act(attempt, seen);

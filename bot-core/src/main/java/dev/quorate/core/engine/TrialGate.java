@@ -4,9 +4,9 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.observe.Trials;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Readiness;
-import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -30,9 +30,9 @@ final class TrialGate {
     }
 
     /// Whether a trial must come before this step.
-    boolean isDue(Mark mark) {
+    boolean isDue(Progress progress, Mark mark) {
         return !mark.isBack()
-                && (isFirstChange(mark.step()) || isFirstWithoutReturn(mark.step()))
+                && (progress.changesFirst(mark) || isFirstWithoutReturn(mark.step()))
                 && passed.filter(last -> last.step() == mark.step()
                                 || clock.elapsed().minus(last.at()).compareTo(FRESH) < 0)
                         .isEmpty();
@@ -42,11 +42,6 @@ final class TrialGate {
         var readiness = trials.of(plan, mark.step(), seen);
         passed = readiness.isReady() ? Optional.of(new Passed(mark.step(), clock.elapsed())) : Optional.empty();
         return readiness;
-    }
-
-    private boolean isFirstChange(int number) {
-        return plan.step(number).risk() != Risk.READ_ONLY
-                && plan.steps().stream().limit(number - 1L).allMatch(step -> step.risk() == Risk.READ_ONLY);
     }
 
     private boolean isFirstWithoutReturn(int number) {

@@ -43,8 +43,19 @@ public record Logs(HostPort hosts) {
         return seen.host(host).map(view -> seen.with(withEndIfRead(view))).orElse(seen);
     }
 
+    /// An etcd in a crash loop may have been started again since the look. Its log is then read as it is.
     private HostView withEndIfRead(HostView view) {
-        return stopped(view).flatMap(data -> read(view, data)).orElse(view);
+        return stopped(view)
+                .flatMap(data -> read(view, data).or(() -> readInUse(view, data)))
+                .orElse(view);
+    }
+
+    private Optional<HostView> readInUse(HostView view, HostView.DataDirectory data) {
+        return view.unit().filter(unit -> !unit.stopped()).isPresent()
+                        && hosts.readLogInUse(view.address(), data.path(), DEADLINE)
+                                instanceof LogRead.Read(var end, var database)
+                ? Optional.of(with(view, data.with(Optional.of(end), database)))
+                : Optional.empty();
     }
 
     private HostView withEnd(HostView view) {

@@ -8,12 +8,12 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// Takes endpoints under the members' names, and dials the configured ones.
@@ -44,7 +44,7 @@ public record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
     }
 
     @Override
-    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
         return etcd.mayAdminister(names.dialed(endpoint), deadline);
     }
 

@@ -117,7 +117,9 @@ public record StoredData(Watched cluster, Clock clock) {
 
     private DataDirectory compared(DataDirectory data, ClusterState seen) {
         var database = data.database().map(stored -> compared(stored, seen));
-        return data.damaged() ? data.damaged(database) : data.with(data.end(), database);
+        return data.damaged()
+                ? data.damaged(database)
+                : new LogComparison(cluster.hosts()).of(data.with(data.end(), database), seen);
     }
 
     /// Two histories may have the same revisions, so the cluster is asked whether it has the copy's newest change.

@@ -10,11 +10,9 @@ import dev.quorate.core.plan.Trial;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -35,16 +33,39 @@ public record Trials(EtcdPort etcd, HostPort hosts) {
     /// Returns the result of each trial, and tries only once what they share. Whatever stands in the way is tried a
     /// second time, so that one lost packet refuses no plan.
     public List<Readiness> of(List<Trial> trials) throws InterruptedException {
-        var results = once(trials);
-        return results.stream().allMatch(Readiness::isReady) ? results : once(trials);
-    }
-
-    private List<Readiness> once(List<Trial> trials) throws InterruptedException {
         var results =
                 probe(trials.stream().flatMap(trial -> trial.probes().stream()).toList());
-        var denials = denials(trials);
+        var rights = new HashMap<Url, Probe.Result>();
+        askForRights(trials, rights);
+        var damaged = damaged(trials);
+        var first = judged(trials, results, rights, damaged);
+        if (first.stream().allMatch(Readiness::isReady)) {
+            return first;
+        }
+        // A reset counts only together with a listener, so that must be as young as the second reset.
+        results.putAll(probe(results.entrySet().stream()
+                .filter(one -> !isMet(one.getValue()) || one.getKey() instanceof Probe.Listener)
+                .map(Map.Entry::getKey)
+                .toList()));
+        rights.values().removeIf(result -> !isMet(result));
+        askForRights(trials, rights);
+        return judged(trials, results, rights, damaged);
+    }
+
+    private static boolean isMet(Probe.Result result) {
+        return result instanceof Probe.Result.Met;
+    }
+
+    private static List<Readiness> judged(
+            List<Trial> trials,
+            Map<Probe, Probe.Result> results,
+            Map<Url, Probe.Result> rights,
+            List<Snapshot> damaged) {
         return trials.stream()
-                .map(trial -> trial.judge(results, trial.administration().map(denials::get), damaged(trial)))
+                .map(trial -> trial.judge(
+                        results,
+                        trial.administration().map(rights::get),
+                        trial.snapshot().filter(damaged::contains)))
                 .toList();
     }
 
@@ -62,18 +83,19 @@ public record Trials(EtcdPort etcd, HostPort hosts) {
         }
     }
 
-    /// A drill may suppose a snapshot that is not there.
-    private Optional<Snapshot> damaged(Trial trial) {
-        return trial.snapshot().filter(snapshot -> etcd.snapshots().contains(snapshot) && !etcd.isIntact(snapshot));
+    /// Reads each snapshot through, once. A drill may suppose a snapshot that is not there.
+    private List<Snapshot> damaged(List<Trial> trials) {
+        return trials.stream()
+                .flatMap(trial -> trial.snapshot().stream())
+                .distinct()
+                .filter(snapshot -> etcd.snapshots().contains(snapshot) && !etcd.isIntact(snapshot))
+                .toList();
     }
 
-    private Map<Url, String> denials(Collection<Trial> trials) {
-        var denials = new HashMap<Url, String>();
+    /// Asks the leaders that have no result yet.
+    private void askForRights(List<Trial> trials, Map<Url, Probe.Result> rights) {
         trials.stream()
-                .map(Trial::administration)
-                .flatMap(Optional::stream)
-                .distinct()
-                .forEach(leader -> etcd.mayAdminister(leader, ENDPOINT).ifPresent(why -> denials.put(leader, why)));
-        return denials;
+                .flatMap(trial -> trial.administration().stream())
+                .forEach(leader -> rights.computeIfAbsent(leader, _ -> etcd.mayAdminister(leader, ENDPOINT)));
     }
 }

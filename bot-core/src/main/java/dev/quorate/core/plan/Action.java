@@ -185,7 +185,11 @@ public sealed interface Action {
     record SetAside(Address host, String dataDirectory, String suffix) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofFiles(host, Pace.PROMPT, new Probe.MovableData(host, dataDirectory));
+            return Effects.ofFiles(
+                    host,
+                    Pace.PROMPT,
+                    new Probe.MovableData(host, dataDirectory),
+                    new Probe.UnusedData(host, dataDirectory));
         }
     }
 
@@ -282,7 +286,11 @@ public sealed interface Action {
         @Override
         public Effects effects() {
             return Effects.ofFiles(
-                    host, Pace.COPIES_DATA, new Probe.WritableData(host, dataDirectory), new Need.SpaceForCopy(host));
+                    host,
+                    Pace.COPIES_DATA,
+                    new Probe.WritableData(host, dataDirectory),
+                    new Probe.UnusedData(host, dataDirectory),
+                    new Need.SpaceForCopy(host));
         }
     }
 

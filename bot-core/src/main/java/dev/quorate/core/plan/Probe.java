@@ -19,6 +19,9 @@ public sealed interface Probe extends Need {
     /// The member's data in this directory can be renamed.
     record MovableData(Address host, String path) implements Probe {}
 
+    /// No process but the member's etcd holds a file in this directory, or stands in it.
+    record UnusedData(Address host, String path) implements Probe {}
+
     /// Data can be written into this directory, by the user in whose hands it is.
     record WritableData(Address host, String path) implements Probe {}
 

@@ -7,7 +7,11 @@ final class ProbeText {
     /// Returns the noun for the card's list of what was tried.
     static String kind(Probe probe) {
         return switch (probe) {
-            case Probe.Directory _, Probe.RootsDirectory _, Probe.MovableData _, Probe.WritableData _ -> "directories";
+            case Probe.Directory _,
+                    Probe.RootsDirectory _,
+                    Probe.MovableData _,
+                    Probe.UnusedData _,
+                    Probe.WritableData _ -> "directories";
             case Probe.Space _ -> "disk space";
             case Probe.Reload _, Probe.User _, Probe.Program _, Probe.RestoreTool _, Probe.BackupTool _ -> "tools";
             case Probe.Certificate _ -> "certificate files";
@@ -27,6 +31,8 @@ final class ProbeText {
             case Probe.RootsDirectory(var host, var path) ->
                 "Make " + path + " on " + host + " a directory that root, and only root, can write.";
             case Probe.MovableData(var host, var path) -> data(host + ":" + path);
+            case Probe.UnusedData(var host, var path) ->
+                "End that process on " + host + ", or have it leave " + path + ".";
             case Probe.WritableData(var host, var path) -> data(host + ":" + path);
             case Probe.Space(var host, var path, _) ->
                 "Free space on the disk of " + path + " on " + host + ", but leave etcd's files alone.";

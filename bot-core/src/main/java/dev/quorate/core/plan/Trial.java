@@ -71,15 +71,17 @@ public final class Trial {
         return needs(Need.SnapshotFile.class).findFirst().flatMap(need -> snapshot(need.path()));
     }
 
-    /// `denial` is why etcd does not let the bot change the members; `damaged` is the snapshot, if it no longer fits
+    /// `rights` is whether etcd lets the bot change the members; `damaged` is the snapshot, if it no longer fits
     /// its checksum. A probe without a result counts for nothing.
-    public Readiness judge(Map<Probe, Probe.Result> results, Optional<String> denial, Optional<Snapshot> damaged) {
+    public Readiness judge(
+            Map<Probe, Probe.Result> results, Optional<Probe.Result> rights, Optional<Snapshot> damaged) {
         var obstacles = new ArrayList<Readiness.Obstacle>();
         var tried = new ArrayList<String>();
         var untried = new ArrayList<String>();
-        denial.ifPresent(why -> obstacles.add(new Readiness.Obstacle(
-                "etcd does not let me change its members: " + why + ".",
-                "Give my user or my certificate etcd's role `root`, or correct `auth` in my configuration.")));
+        rights.flatMap(Trial::denial)
+                .ifPresent(why -> obstacles.add(new Readiness.Obstacle(
+                        "etcd does not let me change its members: " + why + ".",
+                        "Give my user or my certificate etcd's role `root`, or correct `auth` in my configuration.")));
         damaged.ifPresent(snapshot -> obstacles.add(new Readiness.Obstacle(
                 "The snapshot " + snapshot.path() + " is damaged: it does not fit its checksum.",
                 "Put a good copy of that file back, or name an older snapshot.")));
@@ -101,13 +103,23 @@ public final class Trial {
         needs.forEach(need -> inLook(need).ifPresent(obstacles::add));
         if (!results.isEmpty()) {
             tried.sort(null);
-            administration().ifPresent(_ -> tried.add("my rights in etcd"));
+            rights.ifPresent(result -> {
+                if (result instanceof Probe.Result.Untried(var why)) {
+                    untried.add("I could not try my rights in etcd: " + why + ".");
+                } else {
+                    tried.add("my rights in etcd");
+                }
+            });
             paths.blocked(results)
                     .forEach(port -> obstacles.add(new Readiness.Obstacle(port.words(), "Check " + port.cure())));
             paths.tried(results).ifPresent(tried::add);
             paths.untried(results).ifPresent(untried::add);
         }
         return new Readiness(obstacles, tried, untried);
+    }
+
+    private static Optional<String> denial(Probe.Result rights) {
+        return rights instanceof Probe.Result.Unmet(var why) ? Optional.of(why) : Optional.empty();
     }
 
     private Stream<Probe> ofSteps() {

@@ -8,9 +8,9 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// One cluster's etcd API. Every call goes to exactly one endpoint, on a client of its own, with a deadline;
@@ -39,10 +39,9 @@ public interface EtcdPort {
         return new StoredMembers.Unread("nobody can read its database from here");
     }
 
-    /// Returns why etcd would not let the bot change its members, as one clause; empty if it would, or if the
-    /// endpoint does not say. Changes nothing, and returns within the deadline.
-    default Optional<String> mayAdminister(Url endpoint, Duration deadline) {
-        return Optional.empty();
+    /// Tries whether etcd lets the bot change its members. Changes nothing, and returns within the deadline.
+    default Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return new Probe.Result.Untried("this API has no way to ask");
     }
 
     /// Reads these parts of what only a diagnosis needs. Changes nothing, never throws because of the endpoint, and

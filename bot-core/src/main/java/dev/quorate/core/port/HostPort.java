@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import java.time.Duration;
@@ -40,6 +42,12 @@ public interface HostPort {
     /// Entries that are just being written may be missing.
     default LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return readLog(host, dataDirectory, deadline);
+    }
+
+    /// Checks whether the log in this data directory, which may be in use, has committed this very entry. UNKNOWN if it
+    /// cannot be read or does not cover that index.
+    default Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return Shared.UNKNOWN;
     }
 
     /// Reads the database in a `member` directory that was set aside. Returns empty if it cannot be read.

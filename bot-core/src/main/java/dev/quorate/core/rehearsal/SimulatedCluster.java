@@ -21,6 +21,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -32,9 +33,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Simulates a whole cluster without a network: n hosts with as much of systemd and etcd as a member replacement
@@ -358,6 +361,16 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     @Override
     public synchronized Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
         return hosts.readSetAside(host, directory);
+    }
+
+    @Override
+    public synchronized Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return probes.stream().distinct().collect(Collectors.toMap(probe -> probe, hosts::probe));
+    }
+
+    @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return new Probe.Result.Met();
     }
 
     @Override

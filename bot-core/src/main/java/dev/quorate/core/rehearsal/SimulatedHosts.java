@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 
 /// The hosts as one sees them over SSH. Guarded by its cluster.
 final class SimulatedHosts {
+    private static final Probe.Result MET = new Probe.Result.Met();
     private static final Duration AT_ONCE = Duration.ofMillis(1);
     /// A command whose connection broke is already running.
     private static final Duration LATENESS = Duration.ofMillis(1500);
@@ -62,6 +64,36 @@ final class SimulatedHosts {
             world.settle();
         }
         return outcome;
+    }
+
+    Probe.Result probe(Probe probe) {
+        return reached(probe.host())
+                .map(host -> probe(probe, host))
+                .orElseGet(() -> new Probe.Result.Unreached(noRoute(probe.host())));
+    }
+
+    /// Files, users and tools of a simulated host are always in order.
+    private Probe.Result probe(Probe probe, SimulatedHost host) {
+        return switch (probe) {
+            case Probe.Space(_, var path, var bytes) ->
+                host.freeBytes >= bytes ? MET : new Probe.Result.Unmet("the disk of " + path + " is too full");
+            case Probe.Listener _ -> host.running ? MET : new Probe.Result.Unmet("nothing listens");
+            case Probe.Connection(_, var to) ->
+                world.at(to.address())
+                        .map(peer -> peer.running ? MET : new Probe.Result.Reset())
+                        .orElseGet(() -> new Probe.Result.Unmet("No route to host"));
+            case Probe.Reload _,
+                    Probe.Directory _,
+                    Probe.RootsDirectory _,
+                    Probe.MovableData _,
+                    Probe.UnusedData _,
+                    Probe.WritableData _,
+                    Probe.User _,
+                    Probe.Program _,
+                    Probe.Certificate _,
+                    Probe.RestoreTool _,
+                    Probe.BackupTool _ -> MET;
+        };
     }
 
     LogRead readLog(Address address, String dataDirectory) {

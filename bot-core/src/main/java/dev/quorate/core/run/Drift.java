@@ -2,6 +2,7 @@ package dev.quorate.core.run;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Effects;
@@ -47,6 +48,15 @@ public final class Drift {
             case "machine" -> Stream.of(one.was(), one.is()).noneMatch(id -> id.isEmpty() || isUnreached(id));
             default -> false;
         });
+    }
+
+    /// Whether all that differs is that a cluster without quorum has one again, and which members run for that.
+    public static boolean isQuorumBack(List<Fingerprint.Difference> differences) {
+        return differences.stream()
+                        .anyMatch(one -> one.was().equals(Fingerprint.NO_QUORUM)
+                                && ClusterId.parse(one.is()).isPresent())
+                && differences.stream()
+                        .allMatch(one -> isAboutMembers(one) || one.kind().equals("run"));
     }
 
     private static boolean isNewBoot(Fingerprint.Difference difference) {

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.HostPort;
@@ -54,6 +56,11 @@ record FencedHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
     @Override
     public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
         return hosts.readLogInUse(host, dataDirectory, deadline);
+    }
+
+    @Override
+    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return hosts.hasLogged(host, dataDirectory, entry, deadline);
     }
 
     @Override

@@ -24,7 +24,7 @@ public record NoHosts(Clock clock) implements HostPort {
                 new Evidence(clock.now(), "configuration", Duration.ZERO),
                 HostView.Obstacle.NOT_CONFIGURED,
                 WHY,
-                "Give me a login on its hosts, add `ssh` and restart me.");
+                "Give me a login on its hosts, add `ssh` and reload me (`systemctl reload quorate`).");
     }
 
     @Override

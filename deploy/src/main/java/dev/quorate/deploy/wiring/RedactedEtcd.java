@@ -8,13 +8,13 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.redaction.Redaction;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// Redacts etcd's own messages, because they go on cards and into the record, and an error may quote the request.
@@ -51,8 +51,9 @@ public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPo
     }
 
     @Override
-    public Optional<String> mayAdminister(Url endpoint, Duration deadline) {
-        return etcd.mayAdminister(endpoint, deadline).map(redaction::line);
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        var result = etcd.mayAdminister(endpoint, deadline);
+        return result instanceof Probe.Result.Unmet(var why) ? new Probe.Result.Unmet(redaction.line(why)) : result;
     }
 
     @Override

@@ -66,13 +66,17 @@ final class SlackDecisionsLabTest {
         assertThat(Etcd.members(1)).isEqualTo(before);
     }
 
-    /// Data that a process holds is not renamed, and no trial shows that before the attempt.
+    /// Data that a process holds is not renamed. The trial takes one that is called etcd for the member itself.
     @Test
     void a_step_that_fails_is_given_up_and_what_that_leaves_is_said() throws Exception {
         try (var room = SlackRoom.in(folder, "slack-abort.txt")) {
             Lab.killSecond();
             var card = room.asks(SlackRoom.ALICE, "replace member 10.0.1.2 because it does not come back");
-            Lab.on(2, "sudo systemd-run --quiet --unit=holder --working-directory=/var/lib/etcd2/member sleep 600");
+            Lab.on(2, "sudo ln -sf /bin/sleep /var/tmp/etcd");
+            Lab.on(
+                    2,
+                    "sudo systemd-run --quiet --unit=holder --working-directory=/var/lib/etcd2/member /var/tmp/etcd"
+                            + " 600");
             room.clicks(SlackRoom.BOB, card, "approve");
             room.reads(card, "Needs a person:", SlackRoom.RUN);
             room.clicks(SlackRoom.ALICE, card, "abort");

@@ -32,6 +32,7 @@ import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.SimplerRemedies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it.
 public final class RestartMember implements Runbook {
@@ -93,12 +94,18 @@ public final class RestartMember implements Runbook {
                                 "restart member " + member.where() + " in "
                                         + now.ask().cluster(),
                                 List.of(place.focus()),
-                                HostWarnings.of(now.seen()),
+                                remarks(now, member),
                                 steps(now, member, place))
                         : refusals.no(
                                 "Its data is gone, damaged or an older copy, so it would vote without knowing what it"
                                         + " has promised.",
                                 "Ask `replace member " + member.where() + "`."));
+    }
+
+    private static List<String> remarks(PlanContext now, Member member) {
+        var doubt = DataGuards.unconfirmed(now, member).map(words -> words + ". This start may then overwrite them");
+        return Stream.concat(doubt.stream(), HostWarnings.of(now.seen()).stream())
+                .toList();
     }
 
     /// Checks that the member's data is intact. A wiped member that started from a static list has a log, but no keys.
@@ -119,7 +126,7 @@ public final class RestartMember implements Runbook {
         var url = member.peerUrls().getFirst();
         var healthy = now.health().healthy(member);
         var steps = new ArrayList<Step>();
-        if (now.leads(member) && now.generation() == Generation.V3) {
+        if (now.mayLead(member) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(member));
         }
         steps.add(

@@ -3,10 +3,8 @@ package dev.quorate.runbooks.replace;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostWarnings;
@@ -33,16 +31,8 @@ final class Remarks {
                     .data()
                     .flatMap(data -> starting(new Copies(now.seen(), now.health()), place, data))
                     .ifPresent(remarks::add);
-            place.host()
-                    .facts()
-                    .data()
-                    .flatMap(HostView.DataDirectory::database)
-                    .filter(stored -> isUnconfirmed(stored) && !now.seen().holdsOutdatedLog(place.address()))
-                    .ifPresent(stored ->
-                            remarks.add("I cannot confirm that the cluster has the last writes of " + place.address()
-                                    + " (revision " + stored.revision()
-                                    + "), as after a compaction. It lacks them only if the other members'"
-                                    + " disks were rolled back. The old data is set aside, not deleted"));
+            DataGuards.unconfirmed(now, failed)
+                    .ifPresent(doubt -> remarks.add(doubt + ". The old data is set aside, not deleted"));
         }
         if (failed.peerUrls().size() > 1) {
             remarks.add("it has several peer URLs, the new member gets "
@@ -84,17 +74,13 @@ final class Remarks {
                     + ": if an old copy of its data was put back, that ends before what it had acknowledged, so do not"
                     + " start it again");
         }
-        var isConfirmed = data.database().filter(Remarks::isUnconfirmed).isEmpty();
+        var isConfirmed = data.database().filter(DataGuards::isUnconfirmed).isEmpty();
         return log.map(_ -> DataGuards.isCopy(data)
                 ? "its data is an older copy that was put back: do not start it, for it has forgotten what it had"
                         + " acknowledged"
                 : "its log on " + place.address() + " is intact" + (isConfirmed ? " and the cluster has all of it" : "")
                         + ": if etcd was only stopped, `systemctl restart "
                         + place.unit().name() + "` there may do" + (isConfirmed ? ", and costs nothing" : ""));
-    }
-
-    private static boolean isUnconfirmed(DatabaseEnd stored) {
-        return stored.shared() == Shared.UNKNOWN && stored.newest().isPresent();
     }
 
     private static String cause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {

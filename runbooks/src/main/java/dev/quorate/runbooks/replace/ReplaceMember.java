@@ -164,7 +164,7 @@ public final class ReplaceMember implements Runbook {
     private static List<Step> leavingFirst(PlanContext now, Member odd, Joining joining) {
         var steps = new ArrayList<Step>();
         steps.add(now.backup());
-        if (now.leads(odd)) {
+        if (now.mayLead(odd)) {
             steps.add(now.moveLeaderFrom(odd));
         }
         steps.add(now.remove(odd, new DataCheck.OutsideMajority(odd.id())));

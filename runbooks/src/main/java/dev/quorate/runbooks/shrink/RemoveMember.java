@@ -161,7 +161,8 @@ public final class RemoveMember implements Runbook {
         return member.started() && !mayHaveBeenAsked(now, member)
                 ? refusals.no(
                         "No endpoint in my configuration is at " + member.where() + ", so it may be alive.",
-                        "Add it to the cluster's `endpoints` and restart me, then ask again.")
+                        "Add it to the cluster's `endpoints` and reload me (`systemctl reload quorate`), then ask"
+                                + " again.")
                 : plan(now, member, Optional.empty());
     }
 
@@ -193,7 +194,7 @@ public final class RemoveMember implements Runbook {
     private static List<Step> leaving(PlanContext now, Member member, Optional<EtcdHost> place) {
         var retiring = new MemberRemoval(now, member, place);
         var asApproved = now.health().healthy(member) ? stillLess(now, member) : stillDown(now, member, place);
-        return now.leads(member) ? retiring.removingLeader(asApproved) : retiring.removing(asApproved);
+        return now.mayLead(member) ? retiring.removingLeader(asApproved) : retiring.removing(asApproved);
     }
 
     private static Check stillLess(PlanContext now, Member member) {
@@ -213,6 +214,8 @@ public final class RemoveMember implements Runbook {
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
             remarks.add(member.where() + " is down: " + why);
         }
+        DataGuards.unconfirmed(now, member)
+                .ifPresent(doubt -> remarks.add(doubt + ". The old data is set aside, not deleted"));
         if (member.learner()) {
             remarks.add("it is a learner: it has no vote");
         }

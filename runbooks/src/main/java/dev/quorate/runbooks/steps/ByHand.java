@@ -178,7 +178,7 @@ public final class ByHand {
                         + " && mv -T " + fresh + "/member $DATA/member && rmdir " + fresh));
         lines.add("Once that has worked on all of them, on " + hosts(seats) + ": `" + HandCommands.UP_WITH_DATA + "`");
         lines.add("Ask me for the members, to see the new id of the cluster. Write it as cluster-id into my"
-                + " configuration, and restart me");
+                + " configuration, and reload me (`systemctl reload quorate`)");
         return commands((voters.isEmpty() ? "I take 2380 for the port between members. " : "")
                 + "If the tool does not know --bump-revision, leave out that and --mark-compacted, and restart all"
                 + " clients afterwards.");

@@ -6,9 +6,12 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.DataTimes;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Refusal;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +91,32 @@ public record DataGuards(Refusals refusals, PlanContext now) {
     /// what the member had acknowledged, so etcd must not start from it.
     public static boolean isCopy(HostView.DataDirectory data) {
         return data.times().filter(DataTimes::isOfACopy).isPresent();
+    }
+
+    /// Returns what a card must say before it gives up a down member's data that the cluster is not proven to have.
+    public static Optional<String> unconfirmed(PlanContext now, Member member) {
+        var host = member.peerUrls().getFirst().address();
+        if (now.health().healthy(member)
+                || now.generation() == Generation.V2
+                || now.seen().holdsOutdatedLog(host)) {
+            return Optional.empty();
+        }
+        var lead = "I cannot confirm that the cluster has the last writes of " + host;
+        var risk = ". It lacks them only if the other members' disks were rolled back";
+        return now.seen()
+                .facts(host)
+                .flatMap(HostView.Facts::data)
+                .filter(data -> data.wal().isPresent())
+                .flatMap(data -> data.database().isEmpty()
+                        ? Optional.of(lead + ", because I could not read its database" + risk)
+                        : data.database()
+                                .filter(DataGuards::isUnconfirmed)
+                                .map(stored ->
+                                        lead + " (revision " + stored.revision() + "), as after a compaction" + risk));
+    }
+
+    public static boolean isUnconfirmed(DatabaseEnd stored) {
+        return stored.shared() == Shared.UNKNOWN && stored.newest().isPresent();
     }
 
     /// Names the hosts with data that the cluster lacks, for the card of a plan that leaves them alone.

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Refusal;
 import java.util.List;
@@ -20,10 +21,6 @@ import java.util.stream.Collectors;
 /// The reasons on a host to refuse making it a member, for the first time or again.
 public final class HostGuards {
     private static final long MIB = 1024 * 1024;
-    /// etcd preallocates two WAL segments of 64 MiB at its first start.
-    private static final long WAL_BYTES = 2 * 64 * MIB;
-
-    private static final long SPARE_BYTES = 32 * MIB;
 
     private final Refusals refusals;
     private final ClusterState seen;
@@ -58,14 +55,14 @@ public final class HostGuards {
 
     /// Returns the maximum database size of a member whose files take `memberBytes`.
     public static long databaseBytes(long memberBytes) {
-        return Math.max(0, memberBytes - WAL_BYTES);
+        return Math.max(0, memberBytes - DiskSpace.LOG_BYTES);
     }
 
     /// Checks that there is space for a copy of the member's data next to it. etcd 2 also writes a backup there, which
     /// has its own log segment.
     public Optional<Refusal> spaceForCopy(Generation generation) {
-        var copy = host.facts().memberBytes() + SPARE_BYTES;
-        var needed = generation == Generation.V2 ? 2 * copy + WAL_BYTES / 2 : copy;
+        var copy = DiskSpace.forCopy(host.facts().memberBytes());
+        var needed = generation == Generation.V2 ? 2 * copy + DiskSpace.LOG_BYTES / 2 : copy;
         return refusals.because(
                 host.facts().freeBytes() < needed,
                 "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
@@ -233,7 +230,7 @@ public final class HostGuards {
     }
 
     private Optional<Refusal> space(long databaseBytes) {
-        var needed = WAL_BYTES + 2 * databaseBytes + SPARE_BYTES;
+        var needed = DiskSpace.forMember(databaseBytes);
         return refusals.because(
                 host.facts().freeBytes() < needed,
                 "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB

@@ -50,6 +50,15 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
         return member.id().equals(health.leader());
     }
 
+    /// Whether the member leads, or may be elected while a plan runs and can then hand the lead on.
+    public boolean mayLead(Member member) {
+        return leads(member)
+                || (generation() == Generation.V3
+                        && member.voter()
+                        && health.healthy(member)
+                        && nextLeader(member).isPresent());
+    }
+
     /// Returns the peer URL for a new member on this host, with the scheme and the port of the others.
     public Url peerUrlAt(Address address) {
         var like = health.voters().getFirst().peerUrls().getFirst();

@@ -159,6 +159,43 @@ final class TrialsTest {
 
         assertThat(bot.refusal("alice", "restore cluster from latest because all disks are gone"))
                 .contains("is damaged: it does not fit its checksum.");
+        assertThat(bot.interceptor.snapshotsRead).hasValue(1);
+    }
+
+    @Test
+    void only_what_failed_is_tried_again() throws Exception {
+        bot.cluster.wipe(2);
+        hosts.answer(
+                Probe.UnusedData.class::isInstance,
+                new Probe.Result.Unmet("process 7 (bash) holds files in /var/lib/etcd2"));
+
+        assertThat(bot.refusal("alice", REPLACE)).contains("process 7 (bash)", "End that process on 10.0.1.2");
+        assertThat(hosts.asked()).filteredOn(Probe.UnusedData.class::isInstance).hasSize(2);
+        assertThat(hosts.asked())
+                .filteredOn(Probe.MovableData.class::isInstance)
+                .hasSize(1);
+    }
+
+    @Test
+    void rights_that_etcd_did_not_confirm_are_not_claimed() throws Exception {
+        bot.cluster.wipe(2);
+        bot.interceptor.rights = new Probe.Result.Untried("it did not answer");
+
+        assertThat(bot.answer("alice", REPLACE))
+                .contains("I could not try my rights in etcd: it did not answer.")
+                .containsOnlyOnce("my rights");
+    }
+
+    /// The first step of this plan is skipped, because the member does not lead.
+    @Test
+    void a_restart_is_tried_again_before_the_stop() throws Exception {
+        var plan = bot.plan("restart member 10.0.1." + bot.following() + " because it was patched");
+        hosts.answer(Probe.Program.class::isInstance, new Probe.Result.Unmet("the program is missing"));
+
+        bot.approve(plan);
+
+        assertThat(bot.awaits(RunState.VOID).text()).contains("the program is missing");
+        assertThat(bot.cluster.acts()).isEmpty();
     }
 
     @Test

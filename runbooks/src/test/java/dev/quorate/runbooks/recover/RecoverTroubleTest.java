@@ -61,6 +61,22 @@ class RecoverTroubleTest {
         }
     }
 
+    @Test
+    void a_quorum_that_comes_back_in_mid_run_voids_the_plan_without_a_person() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            List.of(2, 3).forEach(bot.cluster::kill);
+            bot.interceptor.before("Disable", () -> List.of(2, 3).forEach(bot.cluster::revive));
+
+            bot.runs(ASK);
+
+            assertThat(bot.outcome().text())
+                    .startsWith("void: ")
+                    .contains("the cluster has a quorum again", "`recover cluster from 10.0.1.1`");
+            assertThat(bot.kinds()).isEqualTo("Disable Enable");
+        }
+    }
+
     /// The way back was refused too, and a unit stayed held down.
     @Test
     void a_quorum_that_comes_back_in_mid_run_stops_the_run_but_not_its_undo() throws InterruptedException {

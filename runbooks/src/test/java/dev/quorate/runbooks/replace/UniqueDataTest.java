@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.grow.AddMember;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import dev.quorate.runbooks.stage.RunbookCall;
@@ -115,6 +116,18 @@ class UniqueDataTest {
                                 .remarks()))
                 .contains("I cannot confirm that the cluster has the last writes of 10.0.1.2 (revision 20)")
                 .doesNotContain("has all of it", "costs nothing");
+    }
+
+    @Test
+    void no_card_gives_up_or_starts_data_that_was_not_read_without_saying_so() {
+        var scene = Scene.of(3).silent(2).host(2, SceneHost::crashLoops);
+        for (var asking : List.of(
+                new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene),
+                new RunbookCall(new RemoveMember(), "remove member 10.0.1.2", scene),
+                new RunbookCall(new RestartMember(), "restart member 10.0.1.2", scene))) {
+            assertThat(String.join("\n", asking.plan().remarks()))
+                    .contains("I cannot confirm that the cluster has the last writes of 10.0.1.2");
+        }
     }
 
     /// An old copy of the member's data was restored, and etcd panics at every start.

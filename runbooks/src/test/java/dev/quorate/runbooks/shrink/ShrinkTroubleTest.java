@@ -39,19 +39,6 @@ class ShrinkTroubleTest {
     }
 
     @Test
-    void a_target_that_came_to_lead_is_not_removed_and_nothing_was_changed() throws InterruptedException {
-        try (var bot = following(5)) {
-            var plan = bot.plan(ASK + " because it is time");
-            bot.leads(2);
-            bot.approve(plan);
-            assertThat(bot.outcome().text())
-                    .startsWith("void: Nothing was changed: ")
-                    .contains("leads the cluster; the lead has to move away first.");
-            assertThat(acts(bot)).isEmpty();
-        }
-    }
-
-    @Test
     void another_voter_that_dies_before_the_removal_makes_the_plan_void() throws InterruptedException {
         try (var bot = following(5)) {
             var plan = bot.plan(ASK + " because it is time");

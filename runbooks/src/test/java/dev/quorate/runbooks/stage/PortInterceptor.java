@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
@@ -45,6 +46,10 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     public volatile long learnersLag;
 
     public volatile boolean snapshotsIntact = true;
+    public final AtomicInteger snapshotsRead = new AtomicInteger();
+
+    /// What etcd says about the bot's rights.
+    public volatile Probe.Result rights = new Probe.Result.Met();
     /// The cluster's database, if the test needs a large one.
     public volatile Optional<LargeDatabase> database = Optional.empty();
 
@@ -147,7 +152,13 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     }
 
     @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return rights;
+    }
+
+    @Override
     public boolean isIntact(Snapshot snapshot) {
+        snapshotsRead.incrementAndGet();
         return snapshotsIntact;
     }
 
