@@ -39,7 +39,7 @@ record ExamReading(Report report, Redaction redaction) {
                         .distinct()
                         .flatMap(disk -> disk(disk).stream())
                         .toList(),
-                files(report.text("files")),
+                files(String.join("\n", report.values("files"))),
                 memory(),
                 process(),
                 all(ADDRESS, "addresses").map(found -> found.group(1)).toList(),

@@ -38,14 +38,17 @@ container_log() {
   [ -z "$name" ] || say container "$(timeout -k 0.2 1 "$engine" logs --timestamps --tail 2000 "$name" 2>&1 | digest 1 300)"
 }
 
+kubelet_log() {
+  say kubelet "$(journal --lines=500 --unit=kubelet.service |
+    grep -E ' systemd\[|command failed|[Ff]ailed to run [Kk]ubelet|: [EF][0-9]{4} .*(manifests/etcd|kube-system/etcd-)' | digest 3 30)"
+}
+
 logs() {
-  case $unit in
-    kubelet.service)
-      pod_logs
-      say kubelet "$(journal --lines=500 --unit="$unit" |
-        grep -E ' systemd\[|command failed|[Ff]ailed to run [Kk]ubelet|: [EF][0-9]{4} .*(manifests/etcd|kube-system/etcd-)' | digest 3 30)"
-      ;;
-    '') [ -n "$container" ] || pod_logs; [ -z "$container" ] || container_log ;;
+  case $unit:$container in
+    kubelet.service:*) pod_logs; kubelet_log ;;
+    # A pod whose manifest is gone or broken has no unit.
+    :) pod_logs; kubelet_log; say files "$(stat -L -c '%s %n' /etc/kubernetes/manifests /etc/kubernetes/manifests/etcd.yaml 2>/dev/null)" ;;
+    :*) container_log ;;
     *)
       own=$(journal --lines=1500 --unit="$unit" | digest 3 300)
       say journal "$own"

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 /// - `log`: the last lines without stack traces, the oldest first
 /// - `certificates`: the files that etcd's settings name, if they hold a certificate
 /// - `disks`: the file system of the data directory, then that of the log if it lies on another
-/// - `files`: the database, the snapshots and the log files of the member
+/// - `files`: the database, the snapshots and the log files of the member; where no unit was found, kubelet's
+///   folder and etcd's manifest
 /// - `addresses`: the host's own IP addresses
 /// - `listeners`: who listens at the ports that etcd's settings name
 

@@ -18,7 +18,6 @@ public final class Detectors {
                         ofTheCluster(),
                         ofHosts(),
                         ofCertificates(),
-                        ofData(),
                         ofMembership(),
                         ofLoad())
                 .flatMap(List::stream)
@@ -46,15 +45,39 @@ public final class Detectors {
     }
 
     private static List<Detector> ofHosts() {
-        return List.of();
+        return List.of(
+                new UnreachableHost(),
+                new FirstCause(ofDownMembers()),
+                new RunningBesideDisk(),
+                new RepairLeftovers(),
+                new AlmostFullDisk(),
+                new ClockSkew());
     }
 
     private static List<Detector> ofCertificates() {
         return List.of(new CertificateDates(), new CertificateFit(), new StaleCertificates());
     }
 
-    private static List<Detector> ofData() {
-        return List.of();
+    /// What would stop a new member too comes before the data, and a mere start comes last.
+    private static List<HostCause> ofDownMembers() {
+        return List.of(
+                new UnmountedDisk(),
+                new UnwritableDisk(),
+                new FullDisk(),
+                new WrongOwner(),
+                new FrozenProcess(),
+                new BrokenKubelet(),
+                new OutOfMemory(),
+                new BadSettings(),
+                new CannotListen(),
+                new MissingFiles(),
+                new UnfitVersion(),
+                new BlockedPeerPort(),
+                new WipedData(),
+                new ForeignData(),
+                new DamagedData(),
+                new StartTimeout(),
+                new StoppedUnit());
     }
 
     private static List<Detector> ofMembership() {

@@ -1,0 +1,47 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+
+/// A member that is up and about to run out of disk space.
+final class AlmostFullDisk implements Detector {
+    private static final Code CODE = new Code(
+            "disk-almost-full",
+            Layer.HOST,
+            Severity.WARNING,
+            "Nothing yet.",
+            "The disk has no room for the next two files of etcd's log.",
+            "Free space before etcd crashes.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return ExaminedHost.all(seen)
+                .filter(ExaminedHost::isUp)
+                .flatMap(host -> host.exam().stream()
+                        .flatMap(exam -> exam.disks().stream())
+                        .filter(disk -> disk.freeBytes() < 2 * FullDisk.LOG_FILE || FullDisk.lacksInodes(disk))
+                        .limit(1)
+                        .map(disk -> finding(host, disk)))
+                .toList();
+    }
+
+    private static Finding finding(ExaminedHost host, HostExam.FileSystem disk) {
+        return CODE.on(host.address(), "The disk for etcd's data on " + host.address() + " is almost full.")
+                .shownBy(FullDisk.figures(disk, host))
+                .meaning("etcd still serves there. It crashes when it next needs space and finds none.")
+                .curedBy(new Cure.ByHand(
+                        "On " + host.address() + ", " + FullDisk.what(disk, host) + ".", FullDisk.search(disk)));
+    }
+}

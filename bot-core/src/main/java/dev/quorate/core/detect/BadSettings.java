@@ -1,0 +1,117 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+/// etcd refuses its flags, variables or configuration file.
+
+final class BadSettings implements HostCause {
+    private static final Pattern TWICE =
+            Pattern.compile("conflicting environment variable.{0,200}?\\b(ETCD_[A-Z0-9_]{1,60})");
+    private static final Pattern UNKNOWN = Pattern.compile("flag provided but not defined: -{1,2}([\\w-]{1,80})");
+    private static final Pattern INVALID = Pattern.compile(
+            "(error verifying|failed to verify) flags|invalid (boolean )?value .{1,200} for (flag |-|ETCD_)"
+                    + "|is not a valid flag|flag needs an argument|unexpected error (setting up|creating)"
+                    + "|expected IP in URL for binding|cannot listen on TLS for");
+    private static final Pattern NOT_JOINING = Pattern.compile(
+            "error validating peerURLs|couldn't find local name|--initial-cluster has .{1,300} but missing from"
+                    + "|--initial-advertise-peer-urls has .{1,300} but missing from|--initial-cluster must include");
+    private static final Code GIVEN_TWICE = code(
+            "setting-given-twice",
+            "etcd exits with \"conflicting environment variable\".",
+            "A flag and a variable set the same thing, which etcd refuses since 3.4.",
+            "Take one of the two out.");
+    private static final Code UNKNOWN_FLAG = code(
+            "unknown-flag",
+            "etcd exits with \"flag provided but not defined\", often after an upgrade.",
+            "The installed version does not know a flag.",
+            "Correct the flag or take it out.");
+    private static final Code BAD_VALUE = code(
+            "bad-setting",
+            "etcd exits at once with \"failed to verify flags\" or \"invalid value\".",
+            "A setting has a value that etcd refuses.",
+            "Correct the setting that the log names.");
+
+    /// A plan writes these settings itself, so they keep no new member from starting.
+    private static final Code BAD_LIST = new Code(
+            "wrong-initial-cluster",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "A new member exits with \"error validating peerURLs\" or \"member count is unequal\".",
+            "Its initial-cluster does not match its own name and URL, or the member list.",
+            "List exactly the cluster's members in initial-cluster.");
+
+    private static Code code(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(GIVEN_TWICE, UNKNOWN_FLAG, BAD_VALUE, BAD_LIST);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        var errors = new StartErrors(host);
+        var cures = new HostCures(host);
+        return errors.find(
+                        TWICE,
+                        GIVEN_TWICE,
+                        line -> line.group(1) + " is set, and a flag says the same",
+                        _ -> cures.edit("take out one of the two"))
+                .or(() -> errors.find(
+                        UNKNOWN,
+                        UNKNOWN_FLAG,
+                        line -> unknown(host, line.group(1)),
+                        line -> cures.edit("correct or take out --" + line.group(1))))
+                .or(() -> list(host))
+                .or(() -> errors.find(
+                        INVALID,
+                        BAD_VALUE,
+                        _ -> "it refuses one of its settings",
+                        _ -> cures.edit("correct that setting")));
+    }
+
+    private static String unknown(ExaminedHost host, String flag) {
+        return host.view()
+                .facts()
+                .etcdVersion()
+                .flatMap(version -> DroppedFlags.of(flag, version))
+                .map(dropped -> "etcd " + dropped.since() + " removed the flag --" + flag)
+                .orElse("the installed version does not know the flag --" + flag);
+    }
+
+    /// A member that has run before has lost its data if it reads these settings again, and must not start.
+    private static Optional<Finding> list(ExaminedHost host) {
+        return host.quorum()
+                .filter(_ -> host.member().filter(member -> !member.started()).isPresent())
+                .flatMap(clear -> new StartErrors(host)
+                        .find(
+                                NOT_JOINING,
+                                BAD_LIST,
+                                _ -> "its initial-cluster does not match the member list",
+                                _ -> new HostCures(host).edit("set initial-cluster to " + seats(host, clear))))
+                .map(finding -> finding.meaning("It has never joined, so it has no data to lose."));
+    }
+
+    private static String seats(ExaminedHost host, ClusterHealth.Clear clear) {
+        var own = host.unit().map(UnitFacts::memberName).orElse("default");
+        return clear.members().stream()
+                .flatMap(member -> member.peerUrls().stream()
+                        .map(url -> (member.isAt(host.address())
+                                        ? own
+                                        : member.started()
+                                                ? member.name()
+                                                : member.id().hex())
+                                + "=" + url))
+                .collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.SizedFile;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+/// kubelet does not start etcd's static pod: kubelet is down, or the manifest is missing or broken.
+
+final class BrokenKubelet implements HostCause {
+    private static final Pattern REJECTED = Pattern.compile("manifests/etcd");
+    private static final Pattern NO_IMAGE = Pattern.compile("ErrImage|ImagePullBackOff|InvalidImageName");
+    private static final Pattern NO_CONTAINER =
+            Pattern.compile("CreateContainer\\w*Error|RunContainerError|CreatePodSandbox");
+    private static final Pattern GAVE_UP = Pattern.compile("command failed|[Ff]ailed to run [Kk]ubelet");
+
+    /// kubelet repeats its complaints about a pod several times a minute.
+    private static final Duration RECENT = Duration.ofMinutes(1);
+
+    private static final String MEANING = "The member's data is not affected.";
+    private static final Code DOWN = code(
+            "kubelet-down",
+            "No etcd pod runs, and kubelet restarts again and again.",
+            "kubelet exits at its start, as with swap on or without its container runtime.",
+            "Fix what kubelet's log names.");
+    private static final Code MANIFEST = code(
+            "manifest-broken",
+            "The etcd pod vanished, often after an edit.",
+            "Its manifest is missing or invalid, or names an image or a container that cannot be started.",
+            "Put the manifest back, or correct it.");
+
+    private static Code code(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DOWN, MANIFEST);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        if (!host.isMember()
+                || host.unit()
+                        .filter(unit -> !unit.isPod() || unit.running() || unit.masked())
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        var recent = recent(host);
+        return recent.find(GAVE_UP)
+                .filter(_ -> !host.isStopped() && isLastWord(recent))
+                .map(line -> DOWN.on(
+                                host.address(),
+                                "etcd's pod does not run on " + host.address() + " because kubelet fails to start.")
+                        .shownBy(line.clue())
+                        .meaning(MEANING)
+                        .curedBy(new Cure.ByHand(
+                                "On " + host.address() + ", fix what kubelet complains about. It then starts etcd.",
+                                "journalctl -u kubelet -n 30 --no-pager")))
+                .or(() -> parked(host))
+                .or(() -> unreadable(host, recent))
+                .or(() -> complaint(host, recent, REJECTED, "kubelet rejects its manifest"))
+                .or(() -> complaint(host, recent, NO_IMAGE, "kubelet cannot pull its image"))
+                .or(() -> complaint(host, recent, NO_CONTAINER, "kubelet cannot create its container"));
+    }
+
+    private static LastStart recent(ExaminedHost host) {
+        var from = host.seen().at().plus(host.view().facts().skew()).minus(RECENT);
+        return new LastStart(host.seen().exam().log(host.address()).stream()
+                .filter(line -> line.source() == Source.KUBELET && line.at().isAfter(from))
+                .toList());
+    }
+
+    /// A kubelet that has said something else since is running again.
+    private static boolean isLastWord(LastStart recent) {
+        return GAVE_UP.matcher(recent.lines().getLast().text()).find();
+    }
+
+    /// A plan parks the manifest too, while it holds a member down, and so does a person who retires one.
+    private static Optional<Finding> parked(ExaminedHost host) {
+        return host.unit()
+                .filter(unit -> !unit.startsAtBoot() && host.hasLog())
+                .filter(_ -> !host.seen().lineage().heldDown().contains(host.address()))
+                .map(_ -> manifest(host, "its manifest is not in kubelet's folder")
+                        .shownBy(host.read("It lies at " + Container.PARKED + ", where kubelet does not look."))
+                        .curedBy(
+                                DataCures.isSafeToStart(host)
+                                        ? new Cure.ByHand(
+                                                "On " + host.address()
+                                                        + ", move it back, unless somebody took it out on"
+                                                        + " purpose.",
+                                                "mv -n " + Container.PARKED + " " + Container.MANIFEST)
+                                        : new Cure.ByHand("Leave it there for now: I cannot show that its data is safe"
+                                                + " to start from.")));
+    }
+
+    /// Without a manifest that can be read, a look finds no unit.
+    private static Optional<Finding> unreadable(ExaminedHost host, LastStart recent) {
+        if (!(host.view().facts().owner() instanceof HostView.Nobody)) {
+            return Optional.empty();
+        }
+        var files = host.exam().map(HostExam::files).orElse(List.of()).stream()
+                .map(SizedFile::path)
+                .toList();
+        if (files.contains(Container.MANIFEST)) {
+            return Optional.of(manifest(host, "its manifest is not valid")
+                    .shownBy(recent.clues(REJECTED))
+                    .shownBy(host.read(Container.MANIFEST + " is no YAML of a pod with a container called etcd."))
+                    .curedBy(correction(host)));
+        }
+        return files.contains(Container.MANIFESTS)
+                ? Optional.of(manifest(host, "its manifest is missing")
+                        .shownBy(host.read("There is no " + Container.MANIFEST + "."))
+                        .curedBy(new Cure.ByHand(
+                                "On " + host.address() + ", put the manifest back if the member's data is still there."
+                                        + " kubeadm keeps copies from its upgrades.",
+                                "ls -d /var/lib/etcd/member/wal /etc/kubernetes/tmp/*/etcd.yaml")))
+                : Optional.empty();
+    }
+
+    private static Optional<Finding> complaint(ExaminedHost host, LastStart recent, Pattern pattern, String why) {
+        return recent.find(pattern)
+                .filter(_ -> !host.isStopped())
+                .map(line -> manifest(host, why).shownBy(line.clue()).curedBy(correction(host)));
+    }
+
+    private static Finding manifest(ExaminedHost host, String why) {
+        return MANIFEST.on(host.address(), "etcd's pod does not run on " + host.address() + " because " + why + ".")
+                .meaning(MEANING);
+    }
+
+    private static Cure correction(ExaminedHost host) {
+        return new Cure.ByHand("On " + host.address() + ", correct " + Container.MANIFEST
+                + ". kubelet then starts etcd. Keep no copy in that folder: kubelet would start the copy too.");
+    }
+}

@@ -1,0 +1,118 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+/// etcd cannot open its ports, or another etcd holds its data.
+
+final class CannotListen implements HostCause {
+    /// An address as etcd prints it, also IPv6, and its port.
+    private static final String LISTEN = "listen tcp[46]? \\[?([\\w.:-]{0,80}?)\\]?:(\\d{1,5}): bind: ";
+
+    static final Pattern TAKEN = Pattern.compile(LISTEN + "address already in use");
+    private static final Pattern NOT_OURS = Pattern.compile(LISTEN + "cannot assign requested address");
+    private static final Pattern LOCKED = Pattern.compile(
+            "file already locked|is flocked by another process|another etcd process is (using|running)");
+    private static final Code PORT = new Code(
+            "port-taken",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"address already in use\".",
+            "Another process listens at one of its ports, often a second etcd.",
+            "Stop that process.");
+    private static final Code ADDRESS = new Code(
+            "address-missing",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"cannot assign requested address\".",
+            "The host no longer has the address that etcd is to listen at.",
+            "Give the host its address back.");
+    private static final Code LOCK = new Code(
+            "data-locked",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd hangs at its start, or exits with \"file already locked\".",
+            "Another process has the data open.",
+            "Stop that process.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(PORT, ADDRESS, LOCK);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        return port(host).or(() -> address(host)).or(() -> lock(host));
+    }
+
+    private static Optional<Finding> port(ExaminedHost host) {
+        return new StartErrors(host)
+                .find(
+                        TAKEN,
+                        PORT,
+                        line -> holder(host, line)
+                                        .map(found -> "process " + found.pid() + " (" + Figures.foreign(found.program())
+                                                + ")")
+                                        .orElse("another process")
+                                + " listens at port " + line.group(2),
+                        line -> new HostCures(host)
+                                .repair(
+                                        "see what that process is, and stop it if you do not need it",
+                                        holder(host, line)
+                                                .map(found -> "systemctl status " + found.pid())
+                                                .orElse("ss -ltnp 'sport = :" + line.group(2) + "'")))
+                .filter(_ -> !isFreeAgain(host));
+    }
+
+    /// Whether the port that the last start failed over has been released since.
+    static boolean isFreeAgain(ExaminedHost host) {
+        return host.exam().isPresent()
+                && host.unit().filter(UnitFacts::stopped).isPresent()
+                && host.lastStart()
+                        .find(TAKEN)
+                        .filter(line -> holder(host, line).isEmpty())
+                        .isPresent();
+    }
+
+    private static Optional<HostExam.Listener> holder(ExaminedHost host, LastStart.Match line) {
+        return host.exam().stream()
+                .flatMap(exam -> exam.listeners().stream())
+                .filter(listener -> listener.port() == Integer.parseInt(line.group(2)))
+                .findFirst();
+    }
+
+    private static Optional<Finding> address(ExaminedHost host) {
+        var own = host.exam().map(HostExam::addresses).orElse(List.of()).stream()
+                .filter(address -> !address.matches("127\\..*|::1|fe80:.*"))
+                .limit(5)
+                .toList();
+        var cures = new HostCures(host);
+        return new StartErrors(host)
+                .find(
+                        NOT_OURS,
+                        ADDRESS,
+                        line -> "it is to listen at " + line.group(1) + ", and the host did not have that address",
+                        _ -> cures.repair(
+                                "give the host that address back, or correct the listen URLs in " + cures.settings(),
+                                "ip address"))
+                .map(found -> own.isEmpty()
+                        ? found
+                        : found.shownBy(host.read("The host has " + String.join(", ", own) + " now.")));
+    }
+
+    private static Optional<Finding> lock(ExaminedHost host) {
+        return new StartErrors(host)
+                .find(
+                        LOCKED,
+                        LOCK,
+                        _ -> "another process has its data open",
+                        _ -> new HostCures(host)
+                                .repair("see which process that is, and stop it if you do not need it", "lslocks"));
+    }
+}

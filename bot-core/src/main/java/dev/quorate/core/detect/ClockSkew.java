@@ -1,0 +1,86 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+/// The clock of a member's host differs from those of the others.
+
+final class ClockSkew implements Detector {
+    /// From here on etcd itself warns.
+    private static final Duration MOST = Duration.ofSeconds(1);
+
+    private static final Code CODE = new Code(
+            "clock-skew",
+            Layer.LOAD,
+            Severity.WARNING,
+            "etcd logs \"prober found high clock drift\".",
+            "The clock of one host is wrong.",
+            "Switch time synchronization on.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    /// The bot's own clock has one vote on the right time, so that it decides between two hosts and no more.
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var hosts = ExaminedHost.all(seen)
+                .filter(ExaminedHost::isMember)
+                .map(ExaminedHost::view)
+                .toList();
+        return hosts.stream()
+                .flatMap(host -> {
+                    var others =
+                            hosts.stream().filter(other -> differ(host, other)).toList();
+                    var votes =
+                            others.size() + (host.facts().skew().abs().compareTo(MOST.plus(error(host))) > 0 ? 1 : 0);
+                    return !others.isEmpty() && 2 * votes > hosts.size()
+                            ? Stream.of(finding(host, others.getFirst(), seen))
+                            : Stream.empty();
+                })
+                .toList();
+    }
+
+    private static boolean differ(HostView.Reached one, HostView.Reached other) {
+        return apart(one, other).abs().compareTo(MOST.plus(error(one)).plus(error(other))) > 0;
+    }
+
+    /// A host's clock is read at some moment of the visit.
+    private static Duration error(HostView.Reached host) {
+        return host.evidence().took().dividedBy(2);
+    }
+
+    private static Duration apart(HostView.Reached one, HostView.Reached other) {
+        return one.facts().skew().minus(other.facts().skew());
+    }
+
+    private static Finding finding(HostView.Reached host, HostView.Reached other, ClusterState seen) {
+        var apart = apart(host, other);
+        return CODE.on(host.address(), "The clock of " + host.address() + " is wrong.")
+                .shownBy(Clue.read(
+                        seen.at(),
+                        String.format(
+                                Locale.ROOT,
+                                "It is %.1f s %s that of %s.",
+                                apart.abs().toMillis() / 1000.0,
+                                apart.isNegative() ? "behind" : "ahead of",
+                                other.address())))
+                .meaning("The data is not at risk. Certificates and tokens may be refused there, and the times in its"
+                        + " log are off.")
+                .curedBy(new Cure.ByHand(
+                        "On " + host.address() + ", switch time synchronization on.",
+                        "timedatectl set-ntp true",
+                        "timedatectl"));
+    }
+}

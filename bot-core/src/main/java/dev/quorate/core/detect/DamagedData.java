@@ -1,0 +1,129 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// etcd cannot read its database or its write-ahead log, usually after a power failure or a full disk.
+
+final class DamagedData implements HostCause {
+    private static final Pattern DATABASE =
+            Pattern.compile("freepages: failed to get all reachable pages|invalid freelist page|page \\d+ already"
+                    + " freed|assertion failed: (Page expected|page \\d|unexpected type)|invalid page type|unexpected"
+                    + " type/flags|(open (database|backend)|open backend at).{0,400}(invalid database|checksum"
+                    + " error|version mismatch|file size too"
+                    + " small)|^(go\\.etcd\\.io|github\\.com/\\w+)/\\S*b?bolt[./]\\S*\\(.*\\)$|failed to unmarshal"
+                    + " (mvccpb|lease)|cannot unmarshal event|store\\.keyindex: .{0,60}unexpected|unexpected smaller"
+                    + " revision");
+    private static final Pattern NO_DATABASE = Pattern.compile(
+            "failed to find database snapshot file|database snapshot file path error|database file .{0,300} (is"
+                + " missing|does not match)|recovering backend from snapshot error|failed to recover v3 backend from"
+                + " snapshot");
+    private static final Pattern LOG = Pattern.compile(
+            "wal(pb)?: (crc mismatch|max entry size limit exceeded|file not found|snapshot (not found|mismatch)|slice"
+                + " bounds out of range|conflicting metadata)|read wal error|failed to (read|repair|open) WAL|open wal"
+                + " error|WAL error .{0,80} cannot be repaired|(discovery failed|etcdmain: ).{0,20}(unexpected"
+                + " EOF|proto: )|state\\.commit \\d+ is out of range");
+
+    private static final Pattern OF_HOST = Pattern.compile(
+            ": permission denied|read-only file system|no space left on device|out of memory|cannot allocate memory"
+                    + "|too many open files|file already locked");
+    private static final Pattern CRASH = Pattern.compile("^(panic: |unexpected fault address)");
+
+    /// A failed start may itself touch the files.
+    private static final Duration SAME_START = Duration.ofSeconds(10);
+
+    private static final Code DAMAGED_DATABASE = code(
+            "database-damaged",
+            "etcd panics at each start, as with \"freepages: failed to get all reachable pages\".",
+            "Pages of member/snap/db are damaged.");
+    private static final Code MISSING_DATABASE = code(
+            "database-missing",
+            "etcd panics with \"failed to find database snapshot file\".",
+            "member/snap/db is missing, or older than the log says.");
+    private static final Code DAMAGED_LOG = code(
+            "wal-damaged",
+            "etcd exits with \"crc mismatch\", \"max entry size limit exceeded\" or \"unexpected EOF\".",
+            "A file of the write-ahead log is cut off, damaged or missing.");
+
+    private static Code code(String id, String symptom, String cause) {
+        return new Code(
+                id,
+                Layer.DATA,
+                Severity.WARNING,
+                symptom,
+                cause,
+                "Replace the member. If no member has intact data, restore a snapshot.");
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_LOG);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        return damage(host).filter(_ -> host.isMember()).map(new DataCures(host)::complete);
+    }
+
+    static boolean isSeen(ExaminedHost host) {
+        return damage(host).isPresent();
+    }
+
+    static boolean isOnlyInLog(ExaminedHost host) {
+        return damage(host).filter(found -> found.code().equals(DAMAGED_LOG)).isPresent();
+    }
+
+    /// A line says nothing about files that were written after it, as by a restore.
+    static boolean isAboutPresentFiles(LastStart.Match line, ExaminedHost host) {
+        return host.data()
+                .flatMap(DataDirectory::times)
+                .filter(times -> Stream.concat(Stream.of(times.written()), times.born().stream())
+                        .anyMatch(line.line().at().plus(SAME_START)::isBefore))
+                .isEmpty();
+    }
+
+    private static Optional<Finding> damage(ExaminedHost host) {
+        return logged(host, NO_DATABASE, MISSING_DATABASE, "its database is missing, or older than its log")
+                .or(() -> logged(host, LOG, DAMAGED_LOG, "its write-ahead log is damaged"))
+                .or(() -> logged(host, DATABASE, DAMAGED_DATABASE, "its database is damaged"))
+                .or(() -> host.data()
+                        .filter(data -> data.damaged()
+                                && host.unit().filter(UnitFacts::running).isEmpty())
+                        .map(data -> down(host, DAMAGED_LOG, "its write-ahead log is damaged")
+                                .shownBy(host.read(
+                                        "I read the log in " + data.path() + ", and etcd would not start from it."))));
+    }
+
+    private static Optional<Finding> logged(ExaminedHost host, Pattern pattern, Code code, String why) {
+        return host.lastStart()
+                .find(pattern)
+                .filter(line -> isAboutPresentFiles(line, host) && !isHostsFault(host))
+                .map(line -> down(host, code, why).shownBy(crash(host, line)));
+    }
+
+    /// etcd reports a file that it may not open, or has no memory for, with the same words as a damaged one.
+    private static boolean isHostsFault(ExaminedHost host) {
+        return host.lastStart().find(OF_HOST).isPresent();
+    }
+
+    /// A stack frame alone tells people nothing, so the panic above it is quoted too.
+    private static List<Clue> crash(ExaminedHost host, LastStart.Match line) {
+        return line.line().text().endsWith(")") && !line.line().text().contains("panic")
+                ? Stream.concat(host.lastStart().clues(CRASH).stream(), Stream.of(line.clue()))
+                        .toList()
+                : List.of(line.clue());
+    }
+
+    private static Finding down(ExaminedHost host, Code code, String why) {
+        return code.on(host.address(), "etcd is down on " + host.address() + " because " + why + ".");
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.Optional;
+/// Says what the loss of one member's data means, and what helps. That depends on who else still has the data.
+
+record DataCures(ExaminedHost host) {
+
+    /// Whether starting etcd from the data on this host loses nothing, as far as the look shows.
+    static boolean isSafeToStart(ExaminedHost host) {
+        return host.hasLog()
+                && !host.seen().holdsOutdatedLog(host.address())
+                && host.standing()
+                        .filter(standing -> Copies.isUnique(standing) || standing instanceof Copies.Unsure)
+                        .isEmpty();
+    }
+
+    /// Adds meaning and cures to a finding.
+    Finding complete(Finding finding) {
+        return host.quorum().map(clear -> withQuorum(finding, clear)).orElseGet(() -> withoutQuorum(finding));
+    }
+
+    private Finding withQuorum(Finding finding, ClusterHealth.Clear clear) {
+        var copies = new Copies(host.seen(), clear);
+        var isDoubtful = copies.lost().isPresent()
+                || !copies.unique().isEmpty()
+                || copies.standing(host.address()) instanceof Copies.Unsure
+                || BesideDisk.in(host.seen(), clear).isMajority()
+                || DataComparison.of(host.seen(), clear) instanceof DataComparison.Different;
+        return isDoubtful
+                ? finding.as(Severity.CRITICAL)
+                        .meaning("The healthy members may not have all of the cluster's data. Replace nothing until"
+                                + " that is settled.")
+                        .curedBy(keepStopped("Keep etcd stopped on " + host.address() + ", and keep its files."))
+                : finding.meaning("The healthy members have the cluster's data, so a replacement loses nothing.")
+                        .curedBy(new Cure.Command(
+                                "Replace the member. It gets its data from the others.",
+                                "replace member " + host.address()));
+    }
+
+    /// Whether a recovery or a restore is needed depends on all members, so [LostQuorum] says that.
+    private Finding withoutQuorum(Finding finding) {
+        if (host.seen().endpoints().size() > 1) {
+            return finding.meaning("This member cannot help to form a quorum.")
+                    .curedBy(keepStopped("Keep etcd stopped on " + host.address() + " until the others have a quorum"
+                            + " again. Members without data could found a new, empty cluster."));
+        }
+        var snapshot = host.seen().snapshot();
+        return finding.meaning("I know no other member that has the data, and a restart does not help."
+                        + snapshot.map(this::age).orElse(""))
+                .curedBy(salvage(snapshot).stream().toList());
+    }
+
+    private String age(Snapshot snapshot) {
+        var age = Duration.between(snapshot.at(), host.seen().at());
+        var words = age.toHours() < 2
+                ? age.toMinutes() + " min"
+                : age.toDays() < 2 ? age.toHours() + " h" : age.toDays() + " days";
+        return " My newest snapshot is " + words + " old.";
+    }
+
+    /// Beside a damaged log, the database may be whole and newer than every snapshot.
+    private Optional<Cure> salvage(Optional<Snapshot> snapshot) {
+        return host.data()
+                .filter(_ -> DamagedData.isOnlyInLog(host))
+                .flatMap(data -> data.database()
+                        .filter(stored -> stored.revision()
+                                > snapshot.map(Snapshot::revision).orElse(1L))
+                        .map(stored -> new Cure.ByHand(
+                                "Its database can still be read and goes further, to revision " + stored.revision()
+                                        + ". Copy it on " + host.address()
+                                        + " first. etcdutl snapshot restore --skip-hash-check accepts such a copy.",
+                                "cp -n " + data.path() + "/member/snap/db " + data.path() + "/db.salvaged")));
+    }
+
+    private Cure keepStopped(String words) {
+        return new Cure.ByHand(
+                words,
+                host.unit().filter(unit -> !unit.stopped()).map(UnitFacts::stopCommand).stream()
+                        .toList());
+    }
+}

@@ -1,0 +1,112 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.SizedFile;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.finding.Clue;
+import java.util.Optional;
+import java.util.stream.Stream;
+/// One host that a look reached, with what the detectors of hosts and data ask about it.
+
+record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached view, LastStart lastStart) {
+
+    static Stream<ExaminedHost> all(ClusterState seen) {
+        var health = seen.health();
+        return seen.hosts().stream()
+                .filter(HostView.Reached.class::isInstance)
+                .map(HostView.Reached.class::cast)
+                .map(view -> new ExaminedHost(seen, health, view, LastStart.on(view, seen)));
+    }
+
+    Address address() {
+        return view.address();
+    }
+
+    Optional<UnitFacts> unit() {
+        return view.unit();
+    }
+
+    Optional<DataDirectory> data() {
+        return view.facts().data();
+    }
+
+    Symptoms symptoms() {
+        return view.facts().symptoms();
+    }
+
+    Optional<HostExam> exam() {
+        return seen.exam().of(address());
+    }
+
+    Optional<ClusterHealth.Clear> quorum() {
+        return health instanceof ClusterHealth.Clear clear ? Optional.of(clear) : Optional.empty();
+    }
+
+    /// The member at this address. Known only with a quorum.
+    Optional<Member> member() {
+        return quorum().stream()
+                .flatMap(clear -> clear.members().stream())
+                .filter(member -> member.isAt(address()))
+                .findFirst();
+    }
+
+    /// Whether etcd should run here. Without a quorum nobody tells the member list, so the configuration counts.
+    boolean isMember() {
+        return quorum().isPresent()
+                ? member().isPresent()
+                : endpoints().findAny().isPresent();
+    }
+
+    /// Whether its etcd takes part in a quorum.
+    boolean isUp() {
+        return quorum().flatMap(clear -> member().filter(clear::healthy)).isPresent()
+                || endpoints()
+                        .anyMatch(view -> view instanceof EndpointView.Answered answered
+                                && answered.reading() instanceof EndpointView.Current);
+    }
+
+    Stream<EndpointView> endpoints() {
+        return seen.endpoints().stream()
+                .filter(endpoint -> endpoint.endpoint().address().equals(address()));
+    }
+
+    boolean hasLog() {
+        return data().flatMap(DataDirectory::wal).isPresent();
+    }
+
+    /// Whether a person stopped the unit. What its last start said may have been put right since.
+    boolean isStopped() {
+        return unit().filter(unit -> unit.activeState().equals("inactive")).isPresent();
+    }
+
+    /// How its data relates to that of the quorum, if there is one.
+    Optional<Copies.Standing> standing() {
+        return quorum().map(clear -> new Copies(seen, clear).standing(address()));
+    }
+
+    /// The size of its database.
+    Optional<Long> databaseBytes() {
+        return exam().stream()
+                .flatMap(exam -> exam.files().stream())
+                .filter(file -> file.path().endsWith("/member/snap/db"))
+                .map(SizedFile::bytes)
+                .findFirst();
+    }
+
+    Clue read(String fact) {
+        return Clue.read(seen.at(), fact);
+    }
+
+    String user() {
+        return unit().map(UnitFacts::user).filter(user -> !user.isEmpty()).orElse("root");
+    }
+}

@@ -1,0 +1,108 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+/// The data on a host is not that of a present member: it is of a removed one, or of another cluster.
+
+final class ForeignData implements HostCause {
+    private static final Pattern REMOVED =
+            Pattern.compile("has been permanently removed|data-dir used by this member must be removed");
+    private static final Pattern MISMATCH = Pattern.compile("cluster ID mismatch");
+    private static final Code OF_REMOVED = new Code(
+            "data-of-removed-member",
+            Layer.DATA,
+            Severity.WARNING,
+            "etcd exits with \"the member has been permanently removed from the cluster\".",
+            "The host still has the data of a member that was removed. Its id never comes back.",
+            "Set the data aside, and add the host as a new member.");
+    private static final Code OF_OTHER = new Code(
+            "cluster-id-mismatch",
+            Layer.DATA,
+            Severity.WARNING,
+            "A member never joins, and the logs say \"cluster ID mismatch\".",
+            "Its data is of another cluster.",
+            "Replace the member, if nobody needs that data.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(OF_REMOVED, OF_OTHER);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        return host.quorum()
+                .flatMap(clear -> host.data().flatMap(DataDirectory::wal).flatMap(log -> {
+                    if (!log.cluster().equals(clear.id())) {
+                        // MissingData reports data that is the cluster's own, from before or after a restore.
+                        return host.member()
+                                .filter(_ -> DataCures.isSafeToStart(host))
+                                .map(_ -> ofOther(host, log, clear));
+                    }
+                    return clear.member(log.member()).isEmpty() && !isRetired(host)
+                            ? Optional.of(ofRemoved(host, log))
+                            : Optional.empty();
+                }));
+    }
+
+    /// Nothing is wrong with a host that was taken out and stays down.
+    private static boolean isRetired(ExaminedHost host) {
+        return !host.isMember()
+                && host.unit()
+                        .filter(unit -> !unit.masked() && (!unit.stopped() || unit.startsAtBoot()))
+                        .isEmpty();
+    }
+
+    private static Finding ofOther(ExaminedHost host, HostView.WalIdentity log, ClusterHealth.Clear clear) {
+
+        return new DataCures(host)
+                .complete(OF_OTHER.on(
+                                host.address(), host.address() + " cannot join because its data is of another cluster.")
+                        .shownBy(host.read("Its log is of cluster " + log.cluster()
+                                + ". The healthy members are cluster " + clear.id() + "."))
+                        .shownBy(host.lastStart().clues(MISMATCH)));
+    }
+
+    private static Finding ofRemoved(ExaminedHost host, HostView.WalIdentity log) {
+        var finding = OF_REMOVED
+                .on(
+                        host.address(),
+                        host.address() + " holds the data of member " + log.member()
+                                + ", which was removed from the cluster.")
+                .shownBy(host.lastStart().clues(REMOVED));
+        if (host.isMember() || !DataCures.isSafeToStart(host)) {
+            return new DataCures(host).complete(finding);
+        }
+        return finding.meaning("A removed member never comes back, however often etcd is started.")
+                .curedBy(host.unit().map(unit -> rejoining(host, unit)).orElse(List.of()));
+    }
+
+    private static List<Cure> rejoining(ExaminedHost host, UnitFacts unit) {
+        var place = new HostFocus(
+                host.address(),
+                unit.name(),
+                host.data().orElseThrow().path(),
+                unit.walDirectory().orElse(""));
+        var name = unit.memberName().matches("[\\w.-]{1,64}")
+                ? unit.memberName()
+                : host.address().value();
+        return List.of(
+                new Cure.ByHand(
+                        "On " + host.address() + ", stop etcd and set that data aside. This deletes nothing.",
+                        unit.stopCommand(),
+                        place.moveAside("removed")),
+                new Cure.Command(
+                        "If the host is to be a member again, add it.",
+                        "add member " + name + " at " + host.address()));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.SizedFile;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// The disk under the data has no space or no inodes left.
+
+final class FullDisk implements HostCause {
+    static final Pattern NO_SPACE = Pattern.compile("(?i)no space left on device");
+
+    /// etcd allocates each file of its log in advance.
+    static final long LOG_FILE = 64L << 20;
+
+    private static final int FEW_INODES = 10;
+    private static final int FILES_SHOWN = 2;
+    private static final Code CODE = new Code(
+            "disk-full",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"no space left on device\".",
+            "The disk under its data has no space or no inodes left.",
+            "Free space, and delete nothing of etcd's own.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        var logged = host.lastStart().clues(NO_SPACE);
+        // A start that fails gives back what it had allocated, so the disk need not look quite full.
+        var needed = logged.isEmpty() ? LOG_FILE : 4 * LOG_FILE;
+        return host.exam().stream()
+                .flatMap(exam -> exam.disks().stream())
+                .filter(disk -> !disk.readOnly() && (disk.freeBytes() < needed || lacksInodes(disk)))
+                .filter(_ -> !logged.isEmpty() || !runs(host))
+                .findFirst()
+                .map(disk -> CODE.on(host.address(), "etcd is down on " + host.address() + ", and its disk is full.")
+                        .shownBy(logged)
+                        .shownBy(figures(disk, host))
+                        .meaning(
+                                DamagedData.isSeen(host) || !host.hasLog()
+                                        ? "Its data is damaged or missing, too. A new member needs the space first."
+                                        : "I saw no damage to its data, so it needs no replacement.")
+                        .curedBy(new HostCures(host).repair(what(disk, host), search(disk))));
+    }
+
+    private static boolean runs(ExaminedHost host) {
+        return host.unit()
+                .map(unit -> unit.activeState().equals("active"))
+                .orElseGet(() -> host.exam().flatMap(HostExam::process).isPresent());
+    }
+
+    static boolean lacksInodes(HostExam.FileSystem disk) {
+        return disk.inodes() > 0 && disk.freeInodes() < FEW_INODES;
+    }
+
+    static List<Clue> figures(HostExam.FileSystem disk, ExaminedHost host) {
+        if (lacksInodes(disk)) {
+            return List.of(host.read(
+                    disk.mountPoint() + " has " + disk.freeInodes() + " of " + disk.inodes() + " inodes free."));
+        }
+        var free = host.read(disk.mountPoint() + " has " + Figures.bytes(disk.freeBytes()) + " of "
+                + Figures.bytes(disk.bytes()) + " free.");
+        var files = disk.largest().stream()
+                .filter(file -> !isEtcds(file, host))
+                .limit(FILES_SHOWN)
+                .map(file -> new Clue(host.seen().at(), file.path() + " has " + Figures.bytes(file.bytes()), true));
+        return Stream.concat(Stream.of(free), files).toList();
+    }
+
+    /// Named as a large file, etcd's own would invite their deletion.
+    private static boolean isEtcds(SizedFile file, ExaminedHost host) {
+        return ownDirectories(host).anyMatch(directory -> file.path().startsWith(directory + "/"));
+    }
+
+    private static Stream<String> ownDirectories(ExaminedHost host) {
+        return Stream.concat(
+                host.data().map(data -> data.path() + "/member").stream(),
+                host.unit().flatMap(UnitFacts::walDirectory).stream());
+    }
+
+    static String what(HostExam.FileSystem disk, ExaminedHost host) {
+        return (lacksInodes(disk) ? "delete files that you do not need from " : "free space in ")
+                + disk.mountPoint()
+                + ownDirectories(host)
+                        .reduce((one, other) -> one + " or " + other)
+                        .map(own -> ". Delete nothing in " + own)
+                        .orElse("");
+    }
+
+    static String search(HostExam.FileSystem disk) {
+
+        return "du -x " + (lacksInodes(disk) ? "--inodes" : "-ah") + " " + Figures.shell(disk.mountPoint())
+                + " | sort -rh | head -20";
+    }
+}

@@ -1,0 +1,90 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.finding.Cure;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/// Words the cures that several causes on a host share, for the way that etcd is installed there.
+
+record HostCures(ExaminedHost host) {
+    static final String DATA_IS_FINE =
+            "This is no fault of its data. A new member on this host would fail in the same way.";
+
+    /// Returns a repair by hand, and the start that follows it. A unit that restarts by itself would start as soon as
+    /// the repair is made, so it is stopped first unless that start is known to be harmless.
+    List<Cure> repair(String what, String... lines) {
+        var stop = host.unit().filter(unit -> !unit.stopped() && !mayStartByItself());
+        var first = stop.isPresent() ? "stop etcd, so that it does not start before its data is checked. Then " : "";
+        return Stream.concat(
+                        Stream.of(new Cure.ByHand(
+                                "On " + host.address() + ", " + first + what + ".",
+                                Stream.concat(stop.map(UnitFacts::stopCommand).stream(), Stream.of(lines))
+                                        .toList())),
+                        startAfterwards().stream())
+                .toList();
+    }
+
+    /// Returns a repair of etcd's settings.
+    List<Cure> edit(String what) {
+        return repair(what + " in " + settings(), reload());
+    }
+
+    /// Returns a repair that overrides one setting of the unit with a drop-in.
+    List<Cure> override(UnitFacts unit, String what, String setting) {
+        var directory = "/etc/systemd/system/" + unit.name() + ".d";
+        var file = "zz-" + setting.substring(0, setting.indexOf('=')).toLowerCase(Locale.ROOT) + ".conf";
+        return repair(
+                what,
+                "mkdir -p " + directory,
+                "printf '[Service]\\n" + setting + "\\n' > " + directory + "/" + file,
+                "systemctl daemon-reload");
+    }
+
+    Cure start(String words) {
+        return new Cure.Command(words, "start member " + host.address());
+    }
+
+    /// Names the files that hold etcd's settings.
+    String settings() {
+        return host.unit()
+                .map(unit -> unit.isPod()
+                        ? Container.MANIFEST
+                        : unit.configFile().map(HostView.ConfigFile::path).orElseGet(() -> filesOf(unit)))
+                .orElse("etcd's settings");
+    }
+
+    /// kubelet notices a changed manifest by itself.
+    String[] reload() {
+        return host.unit().filter(unit -> !unit.isPod()).stream()
+                .map(_ -> "systemctl daemon-reload")
+                .toArray(String[]::new);
+    }
+
+    private static String filesOf(UnitFacts unit) {
+        return Stream.of(
+                        unit.environmentFiles().stream(),
+                        unit.dropIns().stream().map(HostView.DropIn::path),
+                        Stream.of(unit.fragmentPath()))
+                .flatMap(files -> files)
+                .collect(Collectors.joining(" or "));
+    }
+
+    private Optional<Cure> startAfterwards() {
+        return host.unit()
+                .filter(_ -> host.isMember() && host.hasLog())
+                .map(_ -> start("Then start etcd, if it does not come back by itself."));
+    }
+
+    /// An empty member would vote under its old id, and one that is ahead of the quorum would lose its data.
+    private boolean mayStartByItself() {
+        return host.hasLog()
+                && !host.seen().holdsOutdatedLog(host.address())
+                && host.standing().map(Copies.Covered.class::isInstance).orElse(true);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.finding.Clue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// The lines of a log that still say something about the present: those of etcd's last start, and none from before it
+/// last became ready. A start that has only just begun has said nothing yet, so the one before it counts too.
+
+record LastStart(List<LogLine> lines) {
+    private static final Duration JUST_BEGUN = Duration.ofSeconds(15);
+    private static final Pattern READY = Pattern.compile("ready to serve client requests");
+    private static final Pattern ENDED = Pattern.compile("Main process exited|Failed with result");
+
+    /// What marks a start, the most reliable first. A simple unit has no `Starting`, and a pod has no unit.
+    private static final List<Pattern> BEGINNINGS = Stream.of("^Starting ", "^Started ", "\"Running: \"|etcd Version: ")
+            .map(Pattern::compile)
+            .toList();
+
+    /// A line, and what a pattern found in it.
+    record Match(LogLine line, MatchResult found) {
+        String group(int number) {
+            return found.group(number);
+        }
+
+        Clue clue() {
+            return Clue.logged(line);
+        }
+    }
+
+    static LastStart on(HostView.Reached host, ClusterState seen) {
+        var log = log(host, seen);
+        var sinceReady = sinceReady(host, seen).lines();
+        var marker = BEGINNINGS.stream()
+                .filter(pattern -> last(pattern, log) >= 0)
+                .findFirst()
+                .orElse(BEGINNINGS.getFirst());
+        var begun = Math.max(0, last(marker, sinceReady));
+        var latest = sinceReady.subList(begun, sinceReady.size());
+        return new LastStart(
+                hasJustBegun(latest, host, seen)
+                        ? sinceReady.subList(Math.max(0, last(marker, sinceReady.subList(0, begun))), sinceReady.size())
+                        : latest);
+    }
+
+    /// Returns all starts since etcd last became ready.
+    static LastStart sinceReady(HostView.Reached host, ClusterState seen) {
+        var log = log(host, seen);
+        return new LastStart(log.subList(last(READY, log) + 1, log.size()));
+    }
+
+    /// Leaves out what is about kubelet. Without an examination there are the few lines that every look reads, which
+    /// have no time.
+    private static List<LogLine> log(HostView.Reached host, ClusterState seen) {
+        var isPod = host.unit().map(UnitFacts::isPod).orElse(true);
+        var examined = seen.exam().log(host.address()).stream()
+                .filter(line -> line.source() != Source.KUBELET && !(isPod && line.source() == Source.SYSTEMD))
+                .toList();
+        return examined.isEmpty()
+                ? host.facts().symptoms().lastLines().stream()
+                        .map(text -> new LogLine(seen.at(), text))
+                        .toList()
+                : examined;
+    }
+
+    private static boolean hasJustBegun(List<LogLine> latest, HostView.Reached host, ClusterState seen) {
+        var now = seen.at().plus(host.facts().skew());
+        return !latest.isEmpty()
+                && host.unit().filter(UnitFacts::running).isPresent()
+                && last(ENDED, latest) < 0
+                && latest.getFirst().at().plus(JUST_BEGUN).isAfter(now)
+                && seen.answered().stream()
+                        .noneMatch(view -> view.endpoint().address().equals(host.address()));
+    }
+
+    private static int last(Pattern pattern, List<LogLine> lines) {
+        var at = lines.size() - 1;
+        while (at >= 0 && !pattern.matcher(lines.get(at).text()).find()) {
+            at--;
+        }
+        return at;
+    }
+
+    /// Returns the newest line with this pattern.
+    Optional<Match> find(Pattern pattern) {
+        return lines.reversed().stream()
+                .flatMap(line -> pattern.matcher(line.text()).results().limit(1).map(found -> new Match(line, found)))
+                .findFirst();
+    }
+
+    /// Returns that line as evidence, or none.
+    List<Clue> clues(Pattern pattern) {
+        return find(pattern).map(Match::clue).stream().toList();
+    }
+}

@@ -1,0 +1,147 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+/// A start fails over something that the host lacks: a file, a user, the program or its image.
+
+final class MissingFiles implements HostCause {
+    private static final Pattern CLOSED = Pattern.compile("open " + StartErrors.PATH + ": permission denied");
+    private static final Pattern ABSENT = Pattern.compile("open " + StartErrors.PATH + ": no such file or directory");
+    private static final Pattern NO_SETTINGS = Pattern.compile("Failed to load environment files");
+    private static final Pattern NO_PAIR =
+            Pattern.compile("tls: (failed to (find any PEM data|parse private key)|private key does not match)");
+    private static final Pattern NO_USER = Pattern.compile("status=217/USER");
+    private static final Pattern NO_PROGRAM =
+            Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartErrors.PATH + ":");
+    private static final Pattern NO_IMAGE = Pattern.compile(
+            "pull access denied|manifest unknown|image not known|No such image|initializing source docker:");
+    private static final Pattern NO_ACCESS =
+            Pattern.compile("(cannot access data directory|failed to open database|mkdir /).{0,400}permission denied");
+    private static final Code DENIED = code(
+            "file-not-readable",
+            "etcd exits with \"permission denied\", often after certificates were renewed.",
+            "etcd's user may not open a file, or SELinux forbids it.",
+            "Let etcd's user open it.");
+    private static final Code MISSING = code(
+            "file-missing",
+            "etcd exits with \"no such file or directory\".",
+            "A certificate, a key or a file of settings is gone.",
+            "Put the file back, or correct the setting that names it.");
+    private static final Code PAIR = code(
+            "key-mismatch",
+            "etcd exits with \"private key does not match public key\".",
+            "A certificate and its key do not belong together, or one of them is empty.",
+            "Put the right pair in place.");
+    private static final Code PROGRAM = code(
+            "cannot-run-program",
+            "The unit fails before etcd logs a line.",
+            "The program, its image or its user is missing.",
+            "Install what is missing.");
+
+    private static Code code(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DENIED, MISSING, PAIR, PROGRAM);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        return program(host).or(() -> files(withoutItsData(host))).or(() -> closedData(host));
+    }
+
+    /// A file that is missing from the data directory is no fault of the host: a new member gets all of them.
+    private static ExaminedHost withoutItsData(ExaminedHost host) {
+        var own = Stream.of(
+                        host.data().map(DataDirectory::path),
+                        host.unit().flatMap(unit -> unit.setting("ETCD_DATA_DIR")),
+                        host.unit().flatMap(unit -> unit.setting("ETCD_WAL_DIR")))
+                .flatMap(Optional::stream)
+                .filter(path -> !path.isEmpty())
+                .toList();
+        var lines = host.lastStart().lines().stream()
+                .filter(line -> !line.text().contains("/member/")
+                        && own.stream().noneMatch(path -> line.text().contains("open " + path + "/")))
+                .toList();
+        return new ExaminedHost(host.seen(), host.health(), host.view(), new LastStart(lines));
+    }
+
+    private static Optional<Finding> files(ExaminedHost host) {
+        var errors = new StartErrors(host);
+        var cures = new HostCures(host);
+        return errors.find(
+                        CLOSED,
+                        DENIED,
+                        line -> host.user() + " may not open " + line.group(1),
+                        line -> cures.repair(
+                                "let " + host.user()
+                                        + " read that file, and see whether a directory on the way is closed",
+                                "setfacl -m u:" + host.user() + ":r " + line.group(1),
+                                "namei -l " + line.group(1)))
+                .or(() -> errors.find(
+                        ABSENT,
+                        MISSING,
+                        line -> "there is no " + line.group(1),
+                        _ -> cures.edit("put that file back, or correct the setting that names it")))
+                .or(() -> errors.find(
+                        NO_SETTINGS,
+                        MISSING,
+                        _ -> "systemd cannot read a file with its settings",
+                        _ -> cures.repair("put back "
+                                + host.unit()
+                                        .map(unit -> String.join(" and ", unit.environmentFiles()))
+                                        .filter(files -> !files.isEmpty())
+                                        .orElse("the file that EnvironmentFile= names"))))
+                .or(() -> errors.find(
+                        NO_PAIR,
+                        PAIR,
+                        _ -> "its certificate and its key do not belong together, or one of them is empty",
+                        _ -> cures.repair("put the right pair where " + cures.settings() + " expects it")));
+    }
+
+    /// The owner is right, or [WrongOwner] would have said so.
+    private static Optional<Finding> closedData(ExaminedHost host) {
+        return host.data()
+                .flatMap(data -> new StartErrors(host)
+                        .find(
+                                NO_ACCESS,
+                                DENIED,
+                                _ -> "it was denied access to " + data.path(),
+                                _ -> new HostCures(host)
+                                        .repair(
+                                                "check the modes, the owners and the SELinux labels on the way to the"
+                                                        + " data",
+                                                "namei -l " + data.path() + "/member/snap/db",
+                                                "ls -ldZ " + data.path())));
+    }
+
+    private static Optional<Finding> program(ExaminedHost host) {
+        var errors = new StartErrors(host);
+        var cures = new HostCures(host);
+        return errors.find(
+                        NO_USER,
+                        PROGRAM,
+                        _ -> "it is to run as " + host.user() + ", and the host has no such user",
+                        _ -> cures.edit("create that user, or correct User="))
+                .or(() -> errors.find(
+                        NO_PROGRAM,
+                        PROGRAM,
+                        line -> "systemd cannot run " + line.group(2) + " (step " + line.group(1) + ")",
+                        line -> cures.repair(
+                                "see that the program is there and may be run", "ls -lL " + line.group(2))))
+                .or(() -> errors.find(
+                        NO_IMAGE,
+                        PROGRAM,
+                        _ -> "its image cannot be pulled",
+                        _ -> cures.edit("pull or load the image, or correct its name")));
+    }
+}

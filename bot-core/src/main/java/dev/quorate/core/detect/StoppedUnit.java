@@ -1,0 +1,131 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.Mask;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+/// Nothing starts etcd, and nothing else is known to be wrong: it was stopped, masked or killed, or systemd gave up.
+
+final class StoppedUnit implements HostCause {
+    private static final Pattern STOPPED = Pattern.compile("^Stopp(ed|ing) ");
+    private static final Pattern LIMIT = Pattern.compile("Start request repeated too quickly");
+    private static final Pattern KILLED = Pattern.compile("code=killed, status=(9/KILL|15/TERM)");
+    private static final Pattern DEPENDENCY = Pattern.compile("^Dependency failed for ");
+    private static final Pattern PANIC = Pattern.compile("panic");
+    private static final Pattern ERROR = Pattern.compile("\"level\":\"fatal\"| C \\| ");
+    private static final Pattern MENDED = Pattern.compile(FullDisk.NO_SPACE.pattern() + "|read-only file system");
+    private static final Code BY_PERSON = code(
+            "stopped",
+            "The unit is inactive.",
+            "Somebody stopped etcd, or nothing started it at the boot.",
+            "Start the member.");
+    private static final Code MASKED = code(
+            "masked",
+            "systemctl start says that the unit is masked.",
+            "Somebody masked the unit.",
+            "Find out why. Then unmask the unit and start the member.");
+    private static final Code START_LIMIT = code(
+            "start-limit-hit",
+            "systemd logs \"Start request repeated too quickly\".",
+            "etcd failed several times in a row, and systemd stopped trying.",
+            "Start the member. That resets the limit.");
+    private static final Code NOT_RESTARTED = code(
+            "not-restarted",
+            "The unit has failed and stays down.",
+            "etcd was killed, or exited over a fault that is gone, and systemd does not restart it.",
+            "Start the member.");
+
+    private static Code code(String id, String symptom, String cause, String cure) {
+        return new Code(id, Layer.PROCESS, Severity.WARNING, symptom, cause, cure);
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(BY_PERSON, MASKED, START_LIMIT, NOT_RESTARTED);
+    }
+
+    /// Whether a run of the bot keeps etcd down here. Then the run says how to go on.
+    static boolean isHeldByPlan(ExaminedHost host) {
+        return host.unit().filter(unit -> unit.masked() && Mask.isOurs(unit)).isPresent();
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        return host.unit()
+                .filter(unit -> unit.stopped() && host.isMember() && !isHeldByPlan(host))
+                .flatMap(unit -> unit.masked() ? Optional.of(masked(host, unit)) : startable(host, unit));
+    }
+
+    private static Finding masked(ExaminedHost host, UnitFacts unit) {
+
+        return MASKED.on(
+                        host.address(),
+                        unit.name() + " is masked on " + host.address() + ", so nothing can start etcd.")
+                .shownBy(stop(host))
+                .meaning("Somebody did that on purpose. While it is masked I cannot see its settings or its data.")
+                .curedBy(
+                        new Cure.ByHand(
+                                "Find out why it was masked. If that is over, unmask it on " + host.address() + ".",
+                                Mask.lift(unit)),
+                        new HostCures(host).start("Then start etcd."));
+    }
+
+    private static Optional<Finding> startable(ExaminedHost host, UnitFacts unit) {
+        var log = host.lastStart();
+        if (!DataCures.isSafeToStart(host)
+                || (log.find(PANIC).isPresent() && log.find(MENDED).isEmpty())) {
+            return Optional.empty();
+        }
+        return why(host, unit)
+                .map(finding -> finding.shownBy(log.clues(ERROR))
+                        .meaning("Its data is there, so it needs no replacement.")
+                        .curedBy(new HostCures(host).start("Start etcd with the data that it has.")));
+    }
+
+    private static Optional<Finding> why(ExaminedHost host, UnitFacts unit) {
+        var log = host.lastStart();
+        var at = host.address();
+        if (host.isStopped()) {
+            var stop = stop(host);
+            var failed = log.clues(DEPENDENCY);
+            var how = !failed.isEmpty()
+                    ? " was not started because a unit that it needs failed."
+                    : stop.isEmpty() && !unit.startsAtBoot() ? " is stopped, and not enabled at boot." : " is stopped.";
+            return Optional.of(
+                    BY_PERSON.on(at, unit.name() + " on " + at + how).shownBy(failed.isEmpty() ? stop : failed));
+        }
+        if (host.symptoms().result().equals("start-limit-hit")
+                || log.find(LIMIT).isPresent()) {
+            return Optional.of(START_LIMIT
+                    .on(at, "systemd gave up on " + unit.name() + " on " + at + " after too many starts in a row.")
+                    .shownBy(log.clues(LIMIT)));
+        }
+        if (log.find(KILLED).isPresent()) {
+            return Optional.of(NOT_RESTARTED
+                    .on(at, "etcd on " + at + " was killed, and systemd does not restart it.")
+                    .shownBy(log.clues(KILLED)));
+        }
+        var isMended = CannotListen.isFreeAgain(host)
+                || (log.find(MENDED).isPresent()
+                        && host.exam().filter(exam -> !exam.disks().isEmpty()).isPresent());
+        return isMended
+                ? Optional.of(NOT_RESTARTED.on(
+                        at, "etcd on " + at + " exited over a fault that is gone, and systemd does not restart it."))
+                : Optional.empty();
+    }
+
+    /// Of a pod, these are the lines about kubelet.
+    private static List<Clue> stop(ExaminedHost host) {
+        var log = host.seen().exam().log(host.address());
+        return host.unit().filter(UnitFacts::isPod).isPresent()
+                ? new LastStart(log).clues(STOPPED)
+                : host.lastStart().clues(STOPPED);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+/// The disk for the data is configured and not mounted, so etcd finds the empty directory below it.
+
+final class UnmountedDisk implements HostCause {
+    private static final Code CODE = new Code(
+            "disk-not-mounted",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd is down after a boot, and its data directory looks empty.",
+            "The disk for the data is not mounted.",
+            "Mount the disk. The member needs no replacement.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        return host.symptoms().absentMounts().stream()
+                .findFirst()
+                .map(mount -> CODE.on(
+                                host.address(), "The disk for etcd's data is not mounted on " + host.address() + ".")
+                        .shownBy(host.read(fact(mount)))
+                        .meaning("Its data is probably still on that disk. After a replacement, the next mount would"
+                                + " bring the removed member's data back.")
+                        .curedBy(cures(host, mount)));
+    }
+
+    static String fact(Symptoms.AbsentMount mount) {
+        return mount.source() + " puts " + mount.device() + " at " + mount.directory()
+                + ", and nothing is mounted there.";
+    }
+
+    private static List<Cure> cures(ExaminedHost host, Symptoms.AbsentMount mount) {
+        if (!mount.present()) {
+            return List.of(new Cure.ByHand(
+                    "The device " + mount.device() + " is missing. Attach it to " + host.address()
+                            + " and ask again. If it is lost for good, put its successor into " + mount.source()
+                            + ", or take " + mount.directory() + " out of there.",
+                    "lsblk --fs"));
+        }
+        return host.isMember() && host.unit().isPresent()
+                ? List.of(new Cure.Command("Mount the disk and start etcd.", "mount disk on " + host.address()))
+                : new HostCures(host).repair("mount the disk", mount.command());
+    }
+}

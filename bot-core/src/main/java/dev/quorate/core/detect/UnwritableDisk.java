@@ -1,0 +1,104 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+/// The disk under the data is read-only or fails, or the unit's sandbox forbids writing to it.
+
+final class UnwritableDisk implements HostCause {
+    private static final Pattern REFUSED = Pattern.compile("(?i)(/[\\w./@:+-]{1,200}): read-only file system");
+    private static final Pattern FAILED = Pattern.compile("input/output error|structure needs cleaning");
+    private static final Pattern OF_KERNEL = Pattern.compile("I/O error|-fs error|filesystem read-only|^XFS");
+    private static final Code READ_ONLY = new Code(
+            "disk-read-only",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"read-only file system\".",
+            "The disk is mounted read-only, often by the kernel after an error, or the unit may not write there.",
+            "Check the disk, and make it writable.");
+    private static final Code FAILING = new Code(
+            "disk-failing",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"input/output error\".",
+            "The disk or its file system is broken.",
+            "Repair or exchange the disk first.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(READ_ONLY, FAILING);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        return host.exam().stream()
+                .flatMap(exam -> exam.disks().stream())
+                .filter(HostExam.FileSystem::readOnly)
+                .findFirst()
+                .map(disk -> readOnly(host, disk))
+                .or(() -> host.isStopped() ? Optional.empty() : failing(host).or(() -> sandboxed(host)));
+    }
+
+    private static Finding readOnly(ExaminedHost host, HostExam.FileSystem disk) {
+        var errors = kernel(host);
+        var cures = new HostCures(host);
+        return READ_ONLY
+                .on(host.address(), "etcd is down on " + host.address() + " because its disk is read-only.")
+                .shownBy(host.lastStart().clues(REFUSED))
+                .shownBy(errors)
+                .shownBy(host.read(disk.device() + " is mounted read-only at " + disk.mountPoint() + "."))
+                .meaning("The kernel does that after disk errors, to protect the data. A new member could not write"
+                        + " there either.")
+                .curedBy(
+                        errors.isEmpty()
+                                ? cures.repair(
+                                        "make the disk writable again, unless dmesg shows disk errors",
+                                        "mount -o remount,rw " + Figures.shell(disk.mountPoint()))
+                                : cures.repair(check(), "dmesg --level=err,crit"));
+    }
+
+    private static Optional<Finding> failing(ExaminedHost host) {
+        return host.lastStart()
+                .find(FAILED)
+                .map(line -> FAILING.on(
+                                host.address(), "etcd is down on " + host.address() + " because its disk fails.")
+                        .shownBy(line.clue())
+                        .shownBy(kernel(host))
+                        .meaning("Its data may be damaged. A new member on that disk would be at the same risk.")
+                        .curedBy(new HostCures(host).repair(check(), "dmesg --level=err,crit")));
+    }
+
+    /// The host may write there and etcd may not, so its own view of the file system differs. A unit that has failed
+    /// may only have met a disk that is writable again.
+    private static Optional<Finding> sandboxed(ExaminedHost host) {
+        return host.lastStart()
+                .find(REFUSED)
+                .filter(_ -> host.unit().filter(UnitFacts::stopped).isEmpty())
+                .map(line -> READ_ONLY
+                        .on(host.address(), "etcd on " + host.address() + " sees " + line.group(1) + " as read-only.")
+                        .shownBy(line.clue())
+                        .meaning(HostCures.DATA_IS_FINE)
+                        .curedBy(new HostCures(host)
+                                .edit("correct ProtectSystem=, ReadWritePaths= or the container's mount")));
+    }
+
+    private static String check() {
+        return "copy etcd's data to another disk if you can. Then check the disk, and run fsck on it while it is"
+                + " unmounted";
+    }
+
+    private static List<Clue> kernel(ExaminedHost host) {
+        return new LastStart(host.seen().exam().log(host.address()).stream()
+                        .filter(line -> line.source() == Source.KERNEL)
+                        .toList())
+                .clues(OF_KERNEL);
+    }
+}

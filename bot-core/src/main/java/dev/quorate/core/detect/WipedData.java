@@ -1,0 +1,90 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+/// A member that has run before has lost its data, or has an older copy of it. It cannot come back under its id,
+/// because it has forgotten what it acknowledged.
+
+final class WipedData implements HostCause {
+    private static final Pattern REFUSED = Pattern.compile(
+            "has already been bootstrapped|previously registered with discovery|discovery: (cluster is full|found"
+                    + " duplicate)");
+    private static final Pattern FORGOT =
+            Pattern.compile("tocommit\\(\\d+\\) is out of range \\[lastIndex\\((\\d{1,18})\\)\\]");
+
+    /// A log that was just bootstrapped has one entry for each member.
+    private static final int FOUNDING_ENTRIES = 9;
+
+    private static final Code WIPED = new Code(
+            "data-wiped",
+            Layer.DATA,
+            Severity.WARNING,
+            "etcd exits with \"member has already been bootstrapped\" or \"tocommit is out of range\".",
+            "The member's data directory was emptied.",
+            "Replace the member.");
+    private static final Code OLDER = new Code(
+            "data-rolled-back",
+            Layer.DATA,
+            Severity.WARNING,
+            "etcd panics with \"tocommit is out of range\" after a disk or a VM was restored.",
+            "The member has an older copy of its data.",
+            "Replace the member.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(WIPED, OLDER);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        if (!host.isMember()
+                || host.member().filter(member -> !member.started()).isPresent()) {
+            return Optional.empty();
+        }
+        return empty(host).or(() -> forgotten(host)).map(new DataCures(host)::complete);
+    }
+
+    private static Optional<String> aside(DataDirectory data) {
+        return data.entries().stream()
+                .filter(name -> name.matches("member[._-][\\w.-]{1,100}"))
+                .reduce((_, later) -> later);
+    }
+
+    /// A log whose first bytes are damaged tells no identity either, but its files are there.
+    private static Optional<Finding> empty(ExaminedHost host) {
+        var hasLogFiles = host.exam().stream()
+                .flatMap(exam -> exam.files().stream())
+                .anyMatch(file -> file.path().endsWith(".wal"));
+        return host.data()
+                .filter(data -> !data.tellsWhoItIs() && !hasLogFiles && !StoppedUnit.isHeldByPlan(host))
+                .map(data -> WIPED.on(
+                                host.address(), "etcd is down on " + host.address() + " because its data is gone.")
+                        .shownBy(host.read(data.path()
+                                + (data.exists() ? " holds no write-ahead log." : " does not exist.")
+                                + aside(data)
+                                        .map(name -> " Somebody has set " + name + " aside there.")
+                                        .orElse("")))
+                        .shownBy(host.lastStart().clues(REFUSED)));
+    }
+
+    private static Optional<Finding> forgotten(ExaminedHost host) {
+        return host.lastStart()
+                .find(FORGOT)
+                .filter(line -> DamagedData.isAboutPresentFiles(line, host))
+                .map(line -> (Long.parseLong(line.group(1)) <= FOUNDING_ENTRIES
+                                ? WIPED.on(
+                                        host.address(),
+                                        "etcd is down on " + host.address()
+                                                + " because its data is gone: it began anew with an empty log.")
+                                : OLDER.on(
+                                        host.address(),
+                                        "etcd is down on " + host.address() + " because its data is an older copy."))
+                        .shownBy(line.clue()));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.quorate.core.detect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Finding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// A cluster in which etcd crash-loops on one host, with a log that a test writes. All detectors look at it.
+final class BrokenHost {
+    static final String STARTING = "Starting etcd2.service - etcd...";
+    static final String EXITED = "etcd2.service: Main process exited, code=exited, status=1/FAILURE";
+
+    final Scene scene;
+    final Address address;
+    private final int number;
+    private final List<LogLine> log = new ArrayList<>();
+    private UnaryOperator<HostExam> exam = same -> same;
+
+    BrokenHost(Scene scene, int number) {
+        this.scene = scene.silent(number).host(number, host -> {
+            host.crashLoops();
+            host.holds(40, 50, Shared.YES);
+        });
+        this.number = number;
+        this.address = Scene.address(number);
+    }
+
+    /// The second of three members.
+    static BrokenHost ofThree() {
+        return new BrokenHost(Scene.of(3), 2);
+    }
+
+    static BrokenHost failingWith(String line) {
+        return ofThree().logs(STARTING, line, EXITED);
+    }
+
+    /// A line of etcd 3.5 and later.
+    static String fatal(String message, String error) {
+        return "{\"level\":\"fatal\",\"ts\":\"2026-11-22T02:11:31.2Z\",\"caller\":\"etcdmain/etcd.go:204\",\"msg\":\""
+                + message + "\",\"error\":\"" + error
+                + "\",\"stacktrace\":\"go.etcd.io/etcd/server/v3/etcdmain.Main\"}";
+    }
+
+    BrokenHost logs(String... lines) {
+        return logs(Source.ETCD, Duration.ofSeconds(5), lines);
+    }
+
+    BrokenHost logs(Source source, Duration ago, String... lines) {
+        Stream.of(lines).forEach(line -> log.add(new LogLine(Scene.AT.minus(ago), source, line)));
+        return this;
+    }
+
+    BrokenHost where(Consumer<SceneHost> bend) {
+        scene.host(number, bend);
+        return this;
+    }
+
+    /// Makes the unit stay down, with this result of systemd.
+    BrokenHost ended(String state, String result) {
+        return where(host -> {
+            host.activeState = state;
+            host.subState = "dead";
+            host.symptoms = new Symptoms(List.of(), new TreeSet<>(), result, 90, new TreeSet<>(), List.of());
+        });
+    }
+
+    BrokenHost examined(UnaryOperator<HostExam> bend) {
+        exam = bend;
+        return this;
+    }
+
+    ClusterState seen() {
+        return scene.state().with(new Examination(Map.of(address, exam.apply(new HostExam(log))), Map.of()));
+    }
+
+    /// Returns all commands that a person is given, after the findings were weighed against each other.
+    List<String> advice() {
+        return Findings.in(seen()).stream()
+                .flatMap(finding -> commands(finding).stream())
+                .toList();
+    }
+
+    List<Finding> findings() {
+        return Detectors.in(seen()).stream()
+                .filter(finding -> finding.isOn(address) && !finding.code().equals(MissingData.AHEAD))
+                .toList();
+    }
+
+    /// Returns the only cause that is found on the host.
+    Finding finding(String code) {
+        assertThat(findings()).extracting(finding -> finding.code().id()).containsExactly(code);
+        return findings().getFirst();
+    }
+
+    static List<String> commands(Finding finding) {
+        return finding.cures().stream().flatMap(cure -> cure.lines().stream()).toList();
+    }
+
+    static List<String> evidence(Finding finding) {
+        return finding.evidence().stream().map(Clue::text).toList();
+    }
+}

@@ -1,0 +1,132 @@
+package dev.quorate.core.detect;
+
+import static dev.quorate.core.detect.BrokenHost.EXITED;
+import static dev.quorate.core.detect.BrokenHost.STARTING;
+import static dev.quorate.core.detect.BrokenHost.commands;
+import static dev.quorate.core.detect.BrokenHost.evidence;
+import static dev.quorate.core.detect.BrokenHost.fatal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The lines are as etcd 3.3 to 3.7 log them.
+final class DataCausesTest {
+    private static final String FREEPAGES =
+            "panic: freepages: failed to get all reachable pages (page 2: multiple references)";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '^', textBlock = """
+        database-damaged ~ panic: freepages: failed to get all reachable pages (key[0]=(hex)616c on leaf page(59))
+        database-damaged ~ panic: assertion failed: Page expected to be: 4, but self identifies as 12297829382473034410
+        database-damaged ~ panic: invalid freelist page: 0, page type is unknown<00>
+        database-damaged ~ {"level":"panic","msg":"failed to open database","path":"/var/lib/etcd2/member/snap/db","error":"invalid database"}
+        database-damaged ~ go.etcd.io/bbolt.(*freelist).read(0xc000, 0x7f5c)
+        database-missing ~ {"level":"panic","msg":"failed to recover v3 backend from snapshot","error":"failed to find database snapshot file (snap: snapshot file doesn't exist)"}
+        database-missing ~ 2026-11-22 02:11:31.1 C | etcdmain: database file (/var/lib/etcd2/member/snap/db) of the backend is missing
+        wal-damaged ~ 2026-11-22 02:11:31.1 C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired
+        wal-damaged ~ {"level":"fatal","msg":"discovery failed","error":"wal: max entry size limit exceeded, recBytes: 634"}
+        wal-damaged ~ {"level":"fatal","msg":"failed to open WAL","error":"wal: file not found"}
+        data-wiped ~ panic: tocommit(812) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?
+        data-rolled-back ~ panic: tocommit(812) is out of range [lastIndex(640)]. Was the raft log corrupted, truncated, or lost?
+        """)
+    void with_a_quorum_a_member_with_bad_data_is_replaced(String code, String line) {
+        var finding = BrokenHost.failingWith(line).finding(code);
+        assertThat(finding.evidence()).isNotEmpty();
+        assertThat(commands(finding)).containsExactly("replace member 10.0.1.2");
+    }
+
+    @Test
+    void a_wiped_disk_is_named_with_etcds_own_line() {
+        var finding = BrokenHost.failingWith(fatal("discovery failed", "member 8e9e has already been bootstrapped"))
+                .where(SceneHost::wiped)
+                .finding("data-wiped");
+        assertThat(evidence(finding))
+                .containsExactly(
+                        "/var/lib/etcd2 holds no write-ahead log.",
+                        "discovery failed: member 8e9e has already been bootstrapped");
+        assertThat(commands(finding)).containsExactly("replace member 10.0.1.2");
+    }
+
+    @Test
+    void a_member_that_is_ahead_of_the_quorum_is_not_replaced_however_damaged() {
+        var host = BrokenHost.failingWith(FREEPAGES).where(one -> one.holds(900, 950, Shared.UNKNOWN));
+        assertThat(host.findings())
+                .flatMap(BrokenHost::commands)
+                .contains("systemctl stop etcd2.service")
+                .noneMatch(line -> line.contains("replace"));
+    }
+
+    @Test
+    void a_lone_member_gets_the_newest_snapshot_with_its_age() {
+        var scene =
+                Scene.of(1).snapshot(new Snapshot(Scene.AT.minus(Duration.ofHours(5)), "/backups/a.db", 1, "00", 30));
+        var host = new BrokenHost(scene, 1).logs(STARTING, FREEPAGES, EXITED);
+        assertThat(host.finding("database-damaged").meaning()).endsWith("My newest snapshot is 5 h old.");
+        assertThat(host.advice()).containsExactly("restore cluster from latest");
+    }
+
+    @Test
+    void a_whole_database_beside_a_damaged_log_is_saved_before_a_restore() {
+        var scene = Scene.of(1).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
+        var finding =
+                new BrokenHost(scene, 1).where(host -> host.damaged = true).finding("wal-damaged");
+        assertThat(commands(finding)).containsExactly("cp -n /var/lib/etcd2/member/snap/db /var/lib/etcd2/db.salvaged");
+    }
+
+    @Test
+    void no_restore_is_advised_while_another_member_may_have_the_data() {
+        var scene = Scene.of(3).silent(1).silent(3).snapshot(new Snapshot(Scene.AT, "/backups/a.db", 1, "00", 30));
+        assertThat(new BrokenHost(scene, 2).logs(STARTING, FREEPAGES, EXITED).advice())
+                .contains("systemctl stop etcd2.service")
+                .noneMatch(line -> line.matches("(restore|recover|replace) .*"));
+    }
+
+    @Test
+    void a_panic_says_nothing_about_files_that_were_put_there_after_it() {
+        var host = BrokenHost.ofThree().logs(Source.ETCD, Duration.ofHours(2), STARTING, FREEPAGES, EXITED);
+        assertThat(host.findings()).isEmpty();
+    }
+
+    @Test
+    void a_removed_member_is_set_aside_and_added_anew() {
+        var host = BrokenHost.failingWith("the member has been permanently removed from the cluster");
+        host.scene.gone(2);
+        assertThat(commands(host.finding("data-of-removed-member")))
+                .containsExactly(
+                        "systemctl stop etcd2.service",
+                        "mv -nT /var/lib/etcd2/member /var/lib/etcd2/member.removed",
+                        "add member node2 at 10.0.1.2");
+        host.ended("inactive", "success").where(one -> one.enablement = "disabled");
+        assertThat(host.findings()).extracting(finding -> finding.code().id()).doesNotContain("data-of-removed-member");
+    }
+
+    @Test
+    void data_of_another_cluster_names_both_ids() {
+        var host = BrokenHost.ofThree()
+                .where(one -> one.wal = Optional.of(new HostView.WalIdentity(Scene.id(2), new ClusterId(0xabc))));
+        assertThat(evidence(host.finding("cluster-id-mismatch")).getFirst()).contains("abc", Scene.CLUSTER.toString());
+    }
+
+    @Test
+    void a_member_that_never_started_has_lost_nothing() {
+        var host = BrokenHost.failingWith(
+                        fatal("discovery failed", "error validating peerURLs {}: member count is unequal"))
+                .where(SceneHost::wiped);
+        host.scene.unstarted(2);
+        assertThat(host.findings())
+                .extracting(finding -> finding.code().id())
+                .contains("wrong-initial-cluster")
+                .doesNotContain("data-wiped");
+    }
+}
