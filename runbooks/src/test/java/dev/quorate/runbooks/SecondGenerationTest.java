@@ -88,7 +88,9 @@ class SecondGenerationTest {
                         || action instanceof Action.Promote);
         assertThat(PlanText.of(plan))
                 .doesNotContain("endpoint health", "endpoint status", "--endpoints", "--peer-urls", "snapshot save");
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("etcd 2.3.8, so this plan takes the v2 forms"));
+        assertThat(plan.remarks())
+                .anyMatch(remark -> remark.contains("etcd 2.3.8 has no snapshots")
+                        || remark.contains("etcd 2.3.8, so I check health"));
     }
 
     private static List<Action> actions(Plan plan) {

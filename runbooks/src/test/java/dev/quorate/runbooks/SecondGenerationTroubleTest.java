@@ -42,7 +42,7 @@ class SecondGenerationTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Not taken back: steps", "Look at `health`");
+            assertThat(bot.outcomeAfter(told).text()).contains("Not undone: step", "First ask `health`");
             bot.cluster.repairEtcd(2);
             assertThat(bot.answer("bob", "health")).contains("2 voters, 2 healthy");
         }
@@ -69,7 +69,7 @@ class SecondGenerationTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Given up");
+            assertThat(bot.outcomeAfter(told).text()).contains("aborted: ");
             assertThat(bot.kinds()).isEqualTo("BackUpData Disable StopMember UnmaskAndStart Enable");
             assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
         }

@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,6 +29,9 @@ public record Fingerprint(SortedMap<String, String> facts) {
     /// stays dead.
     public static final String NOT_REACHED = "not reached";
 
+    /// Begins the `cluster` fact when the endpoints contradict each other. The reasons follow.
+    public static final String BLIND = "blind: ";
+
     private static final String RIVAL = "a second manifest of etcd; move it out of that folder";
 
     /// One fact that differs between two looks. An empty text means that the fact was absent.
@@ -39,13 +43,6 @@ public record Fingerprint(SortedMap<String, String> facts) {
         public String subject() {
             return key.substring(key.indexOf('/') + 1);
         }
-
-        public String words() {
-            return key
-                    + (was.isEmpty()
-                            ? " appeared: " + is
-                            : is.isEmpty() ? " is gone, it was " + was : " was " + was + ", is " + is);
-        }
     }
 
     public static Fingerprint of(ClusterState state) {
@@ -53,7 +50,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
         switch (state.health()) {
             case ClusterHealth.Clear clear -> addCluster(clear, facts);
             case ClusterHealth.NoQuorum _ -> facts.put("cluster", NO_QUORUM);
-            case ClusterHealth.Blind(var reasons) -> facts.put("cluster", "blind: " + String.join(" ", reasons));
+            case ClusterHealth.Blind(var reasons) -> facts.put("cluster", BLIND + String.join(" ", reasons));
         }
         state.hosts().forEach(host -> addHost(state, host, facts));
         return new Fingerprint(facts);
@@ -74,9 +71,18 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return found;
     }
 
+    public Optional<MemberFact> member(String hexId) {
+        return MemberFact.parse(facts.getOrDefault("member/" + hexId, ""));
+    }
+
     /// Checks whether this host had a member's log.
     public boolean hasLogOn(Address host) {
-        return facts.getOrDefault("data/" + host, "").contains(" of ");
+        return holdsLog(facts.getOrDefault("data/" + host, ""));
+    }
+
+    /// Whether the value of a `data` fact names a member's log.
+    public static boolean holdsLog(String data) {
+        return data.contains(" of ");
     }
 
     public boolean isRaised(Alarm.Kind kind) {
@@ -103,7 +109,7 @@ public record Fingerprint(SortedMap<String, String> facts) {
         facts.put("cluster", clear.id().hex());
         facts.put("leader", clear.leader().hex());
         clear.members().forEach(member -> {
-            facts.put("member/" + member.id(), member.peerUrls() + (member.learner() ? " learner" : " voter"));
+            facts.put("member/" + member.id(), MemberFact.of(member).text());
             var health = clear.health().get(member.id());
             facts.put("health/" + member.id(), health instanceof ClusterHealth.Healthy ? "healthy" : "down");
             if (health instanceof ClusterHealth.Healthy healthy) {

@@ -53,12 +53,12 @@ public record KeptCopies(ClusterState seen) {
 
     /// Returns warnings for a plan after which the cluster continues from this revision at most.
     public List<String> warnings(long revision) {
-        var start = "WARNING: this goes on from revision " + revision + " at most, and ";
+        var start = "WARNING: This plan keeps the data up to revision " + revision + " at most, but ";
         var warnings = new ArrayList<String>();
         snapshotsBeyond(revision)
                 .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.time(snapshot.at(), seen)
-                        + " has revision " + snapshot.revision() + ": `restore cluster from " + snapshot.fileName()
-                        + "` may lose less"));
+                        + " has revision " + snapshot.revision() + ". `restore cluster from " + snapshot.fileName()
+                        + "` may lose less."));
         seen.aside().stream()
                 .filter(copy -> copy.revision() > revision)
                 .max(Comparator.comparingLong(AsideCopy::revision))
@@ -67,12 +67,12 @@ public record KeptCopies(ClusterState seen) {
                                 + ". To go on from that instead, stop etcd on every host and rename each `member`"
                                 + " directory that is there. Then rename that copy to `member`, and ask `recover"
                                 + " cluster from "
-                                + copy.host() + "`"));
+                                + copy.host() + "`."));
         seen.before()
                 .filter(then -> then.revision() > revision)
-                .ifPresent(then ->
-                        warnings.add(start + "I saw revision " + then.revision() + " at " + Copies.time(then.at(), seen)
-                                + (setAside().isEmpty() ? "" : "; first look at " + String.join(", ", setAside()))));
+                .ifPresent(then -> warnings.add(start + "I saw revision " + then.revision() + " at "
+                        + Copies.time(then.at(), seen)
+                        + (setAside().isEmpty() ? "." : ". First look at " + String.join(", ", setAside()) + ".")));
         return warnings;
     }
 }

@@ -41,7 +41,7 @@ public final class Grammar {
                 Command.of("withdraw PLAN:PLAN", "take back a plan that you asked for", new Command.Withdraws()),
                 Command.of(
                         "recheck PLAN:PLAN",
-                        "whether a plan still fits what is there; changes nothing",
+                        "whether a plan still matches the cluster; changes nothing",
                         new Command.Rechecks()),
                 Command.of(
                         "stop PLAN:PLAN?",

@@ -9,6 +9,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.notice.DriftText;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.LogQuote;
+import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.run.Absence;
@@ -37,7 +38,9 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 .or(() -> LogQuote.seen(seen, suspects(progress, seen)))
                 .orElse("");
         return needsPerson(
-                progress.mark() + " failed: " + progress.last() + "." + quote + " " + HaltedRunText.of(progress),
+                Sentences.lines(
+                        progress.mark() + " failed: " + Sentences.ended(progress.last()) + quote,
+                        HaltedRunText.of(progress)),
                 !hopeless);
     }
 
@@ -60,20 +63,19 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
         if (progress.touched()) {
             diagnose(progress, seen);
         }
-        var why = "The cluster is not the one that was approved: " + DriftText.of(strange, progress.baseline()) + "."
+        var why = "The cluster changed after the plan was made: " + DriftText.of(strange, progress.baseline()) + "."
                 + unreached(progress, seen)
                 + LogQuote.seen(seen, suspects(progress, seen)).orElse("");
         return (Drift.isForGood(strange) && progress.touched())
-                ? needsPerson(why + " " + HaltedRunText.of(progress), false)
+                ? needsPerson(Sentences.lines(why, HaltedRunText.of(progress)), false)
                 : halt(progress, why);
     }
 
     /// Before anything was changed the plan is simply void; later a person has to decide.
     boolean halt(Progress progress, String why) {
         return progress.touched()
-                ? needsPerson(why + " `retry` looks again and goes on only if it is as approved. "
-                        + HaltedRunText.of(progress))
-                : close(why + " Nothing was changed; ask again for a plan of what is there now.");
+                ? needsPerson(Sentences.lines(why, HaltedRunText.of(progress)))
+                : close(why + " Nothing was changed. Ask again for a new plan.");
     }
 
     /// Records the causes that a person has to cure before the run can go on.
@@ -108,10 +110,9 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
     private boolean needsPerson(String why, boolean retryCanWork) {
         var progress = ledger.progress(run);
         var abort = HaltedRunText.ofAbort(progress);
-        var text = why
-                + HaltedRunText.ofKubelets(progress)
-                + (retryCanWork ? "" : " Another try would find the same: this does not pass by itself.")
-                + (abort.isEmpty() ? " `abort` ends the run." : abort);
+        var text = Sentences.lines(
+                why + HaltedRunText.ofKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
+                abort.isEmpty() ? "`abort` ends the run." : abort);
         ledger.append(run, new RunEvent.NeedsPerson(text, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
         return false;
     }

@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.approval.Permit;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.notice.HaltedRunText;
+import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.notice.SetAsideText;
 import dev.quorate.core.notice.Summary;
 import dev.quorate.core.observe.DetailedLook;
@@ -100,9 +101,9 @@ final class Runner {
 
     private void hold(Progress progress, String why) {
         if (!progress.touched()) {
-            close(RunState.VOID, why + " Nothing was changed; ask again for a plan of what is there now.");
+            close(RunState.VOID, why + " Nothing was changed. Ask again for a new plan.");
         } else {
-            var _ = halts.needsPerson(why + " `retry` looks again. " + HaltedRunText.of(progress));
+            var _ = halts.needsPerson(Sentences.lines(why, HaltedRunText.of(progress)));
         }
     }
 
@@ -130,9 +131,9 @@ final class Runner {
             case Next.Stop _ -> {
                 ledger.append(
                         run,
-                        new RunEvent.Stopped(HaltedRunText.of(progress)
-                                + HaltedRunText.ofKubelets(progress)
-                                + HaltedRunText.ofFirstAbort(progress)));
+                        new RunEvent.Stopped(Sentences.lines(
+                                HaltedRunText.of(progress) + HaltedRunText.ofKubelets(progress),
+                                HaltedRunText.ofFirstAbort(progress))));
                 yield false;
             }
             case Next.Ask(var mark) when isReasonGone(progress, mark) -> halts.takeBack();

@@ -339,7 +339,7 @@ final class StepRunner implements AutoCloseable {
         hopeless = never;
         return (progress.touched() || mark.isBack())
                 ? go(new RunEvent.Failed(mark, why, false))
-                : halts.close("Nothing was changed: " + why + ". Ask again for a plan of what is there now.");
+                : halts.close("Nothing was changed: " + why + ". Ask again for a new plan.");
     }
 
     /// Asks a person what to do about the step that has failed.

@@ -9,6 +9,7 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
@@ -148,8 +149,7 @@ final class Votes {
                 .filter(expiry::isOver)
                 .forEach(progress -> ledger.append(
                         progress.run(),
-                        new RunEvent.Closed(
-                                RunState.EXPIRED, expired(progress) + ". Ask again for a plan of what is there now.")));
+                        new RunEvent.Closed(RunState.EXPIRED, expired(progress) + ". Ask again for a new plan.")));
     }
 
     private String expired(Progress progress) {
@@ -185,8 +185,7 @@ final class Votes {
     private void close(Progress progress, String why) {
         ledger.append(
                 progress.run(),
-                new RunEvent.Closed(
-                        RunState.VOID, why + " Nothing was changed; ask again for a plan of what is there now."));
+                new RunEvent.Closed(RunState.VOID, why + " Nothing was changed. Ask again for a new plan."));
     }
 
     /// Applies the result of the recorded votes, in case it could not be written after the last vote.
@@ -218,7 +217,9 @@ final class Votes {
     }
 
     private void close(Progress progress, Vote.No no) {
-        ledger.append(progress.run(), new RunEvent.Closed(RunState.DENIED, no.person() + " denied it: " + no.reason()));
+        ledger.append(
+                progress.run(),
+                new RunEvent.Closed(RunState.DENIED, no.person() + " denied it: " + Sentences.ended(no.reason())));
     }
 
     private synchronized void onPlan(

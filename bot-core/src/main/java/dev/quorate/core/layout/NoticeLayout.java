@@ -116,8 +116,10 @@ public final class NoticeLayout {
             return Line.of("").andMarked(text);
         }
         var heading = text.substring(0, colon);
-        var isState =
-                heading.equals(state.word()) || heading.equals(Headline.word(state)) || heading.equals("withdrawn");
+        var isState = heading.equals(state.word())
+                || heading.equals(Headline.word(state))
+                || heading.equals("withdrawn")
+                || heading.equals("aborted");
         var first = heading.substring(0, 1);
         return Line.bold((isState ? first.toUpperCase(Locale.ROOT) : first) + heading.substring(1) + ":")
                 .andMarked(text.substring(colon + 1));

@@ -26,7 +26,7 @@ public final class BriefText {
         lines.add("seen: " + seen(run, entries));
         steps(run, lines);
         if (!run.last().isEmpty()) {
-            lines.add("last: " + run.last());
+            lines.add("last: " + run.lastInOneLine());
         }
         lines.add("next: " + next(run));
         return String.join("\n", lines);
@@ -78,10 +78,10 @@ public final class BriefText {
 
     private static String word(Progress run, int number) {
         if (run.state().underWay() && run.mark().step() == number) {
-            return run.mark().isBack() ? "back" : "now";
+            return run.mark().isBack() ? "undoing" : "now";
         }
         if (number > run.verified()) {
-            return run.state().over() ? "not" : "pending";
+            return run.state().over() ? "not run" : "pending";
         }
         return run.mark().isBack() && number > run.mark().step() && !run.left().contains(number) ? "undone" : "done";
     }
@@ -95,13 +95,13 @@ public final class BriefText {
                         + run.request().needs() + ", expires "
                         + Utc.clock(run.request().expires()) + ")";
             case RUNNING -> "nothing; `stop " + plan + "` stops it before its next step";
-            case PAUSED -> "nothing; it goes on by itself when I am back";
+            case PAUSED -> "nothing; it continues by itself when I am back";
             case NEEDS_PERSON, STOPPED ->
                 run.choices().stream()
                         .map(choice -> "`" + choice + " " + plan + "`")
                         .collect(Collectors.joining(" or "));
             case DONE -> "nothing; `health` says how the cluster is";
-            case FAILED, DENIED, EXPIRED, VOID -> "`health`, then ask again for a plan of what is there now";
+            case FAILED, DENIED, EXPIRED, VOID -> "`health`, then ask again for a new plan";
         };
     }
 }

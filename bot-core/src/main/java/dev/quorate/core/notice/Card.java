@@ -63,7 +63,7 @@ public record Card(
                 progress.mark(),
                 progress.verified(),
                 progress.votes(),
-                progress.last(),
+                progress.lastInOneLine(),
                 progress.updated(),
                 Duration.between(request.plan().observedAt(), request.posted()),
                 via,

@@ -2,57 +2,156 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Fingerprint.Difference;
-import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.MemberFact;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What has changed since a plan was made, with members named by their hosts.
+/// What has changed since a plan was made, in clauses that name hosts. A change that only follows from another one is
+/// left out.
 public final class DriftText {
-    /// Only a quorum tells these. Without one they are all missing, which is no news.
     private static final Set<String> OF_MEMBERS = Set.of("member", "health", "version");
+    private static final Set<String> OF_HOSTS = Set.of("boot", "unit", "run", "data");
 
     private DriftText() {}
 
     public static String of(List<Difference> differences, Fingerprint before) {
-        var isLost = differences.stream().anyMatch(DriftText::isLoss);
         return differences.stream()
-                .filter(one -> !(isLost && OF_MEMBERS.contains(one.kind())))
-                .filter(one -> !(one.kind().equals("version")
-                        && one.is().isEmpty()
-                        && differences.stream().anyMatch(other -> other.key().equals("health/" + one.subject()))))
-                .filter(one -> one.kind().equals("machine")
-                        || differences.stream()
-                                .noneMatch(other ->
-                                        isUnreached(other) && other.subject().equals(one.subject())))
+                .filter(one -> differences.stream().noneMatch(other -> !other.equals(one) && follows(one, other)))
                 .map(one -> words(one, before))
+                .distinct()
                 .collect(Collectors.joining("; "));
     }
 
+    private static boolean follows(Difference effect, Difference cause) {
+        var isSame = effect.subject().equals(cause.subject());
+        var appearsOrGoes = effect.was().isEmpty() || effect.is().isEmpty();
+        return switch (cause.kind()) {
+            // Only a quorum tells the members and the alarms.
+            case "cluster" ->
+                appearsOrGoes
+                        && (OF_MEMBERS.contains(effect.kind()) || effect.kind().equals("alarm"));
+            case "member", "health" -> isSame && appearsOrGoes && isDetail(effect, cause);
+            case "machine" ->
+                isSame
+                        && OF_HOSTS.contains(effect.kind())
+                        && (appearsOrGoes || effect.kind().equals("boot"));
+            // systemd tells neither the settings nor the data directory of a masked unit.
+            case "run" ->
+                isSame
+                        && (cause.was().equals("masked") || cause.is().equals("masked"))
+                        && Set.of("unit", "data").contains(effect.kind());
+            default -> false;
+        };
+    }
+
+    private static boolean isDetail(Difference effect, Difference cause) {
+        return effect.kind().equals("version")
+                || (effect.kind().equals("health") && cause.kind().equals("member"));
+    }
+
     private static String words(Difference one, Fingerprint before) {
-        if (isLoss(one)) {
+        var at = one.subject();
+        return switch (one.kind()) {
+            case "cluster" -> cluster(one);
+            case "member" -> member(one, host(before, at));
+            case "health" -> host(before, at) + wasAndIs(one.was(), one.is());
+            case "version" -> "etcd on " + host(before, at) + wasAndIs(one.was(), one.is());
+            case "alarm" ->
+                "the " + at.substring(at.lastIndexOf('/') + 1) + " alarm was "
+                        + (one.is().isEmpty() ? "disarmed" : "raised");
+            case "machine" -> machine(one);
+            case "boot" -> at + " rebooted";
+            case "run" -> "etcd on " + at + wasAndIs(state(one.was()), state(one.is()));
+            case "unit" -> unit(one);
+            case "data" -> data(one);
+            case "manifest" -> manifest(one);
+            default -> "the " + one.kind() + " changed";
+        };
+    }
+
+    private static String wasAndIs(String was, String is) {
+        return " was " + (was.isEmpty() ? "unknown" : was) + " and is now " + (is.isEmpty() ? "unknown" : is);
+    }
+
+    private static String state(String run) {
+        return switch (run) {
+            case "up" -> "running";
+            case "not up" -> "down";
+            default -> run;
+        };
+    }
+
+    private static String cluster(Difference one) {
+        if (one.is().equals(Fingerprint.NO_QUORUM)) {
             return "it has no quorum";
         }
-        if (isUnreached(one)) {
+        if (one.is().startsWith(Fingerprint.BLIND)) {
+            var reasons = one.is().substring(Fingerprint.BLIND.length());
+            return "I can no longer see it clearly: " + reasons.replaceFirst("\\.$", "");
+        }
+        return one.was().equals(Fingerprint.NO_QUORUM) || one.was().startsWith(Fingerprint.BLIND)
+                ? "it has a quorum again"
+                : "its cluster id" + wasAndIs(one.was(), one.is());
+    }
+
+    private static String member(Difference one, String host) {
+        var was = MemberFact.parse(one.was());
+        return MemberFact.parse(one.is())
+                .map(is -> {
+                    if (was.isEmpty()) {
+                        return is.host().orElse(host) + " was added as a " + is.role();
+                    }
+                    return was.get().peerUrls().equals(is.peerUrls())
+                            ? host + wasAndIs("a " + was.get().role(), "a " + is.role())
+                            : "the peer URL of " + host + " is now " + String.join(", ", is.peerUrls());
+                })
+                .orElse("member " + host + " was removed");
+    }
+
+    private static String machine(Difference one) {
+        if (one.is().isEmpty() || one.is().equals(Fingerprint.NOT_REACHED)) {
             return one.subject() + " cannot be reached";
         }
-        return one.kind().equals("health") || one.kind().equals("version")
-                ? new Difference(one.kind() + " of " + host(before, one.subject()), one.was(), one.is()).words()
-                : one.words();
+        return one.was().isEmpty() || one.was().equals(Fingerprint.NOT_REACHED)
+                ? one.subject() + " can be reached now"
+                : one.subject() + " has a new machine id, so it was reinstalled or replaced";
     }
 
-    private static boolean isUnreached(Difference one) {
-        return one.kind().equals("machine") && one.is().equals(Fingerprint.NOT_REACHED);
+    private static String unit(Difference one) {
+        var name = firstWord(one.is());
+        return name.endsWith(".service") && name.equals(firstWord(one.was()))
+                ? "the settings of " + name + " on " + one.subject() + " changed"
+                : "the unit that runs etcd on " + one.subject() + " changed";
     }
 
-    private static boolean isLoss(Difference one) {
-        return one.key().equals("cluster") && one.is().equals(Fingerprint.NO_QUORUM);
+    private static String data(Difference one) {
+        var path = firstWord(one.is());
+        if (!path.startsWith("/")) {
+            return "I can no longer read the data directory on " + one.subject();
+        }
+        if (!path.equals(firstWord(one.was()))) {
+            return "the data directory on " + one.subject() + " is now " + path;
+        }
+        var place = path + " on " + one.subject();
+        if (!Fingerprint.holdsLog(one.is())) {
+            return place + " no longer holds member data";
+        }
+        return place
+                + (Fingerprint.holdsLog(one.was()) ? " now holds another member's data" : " now holds member data");
     }
 
-    /// The fact of a member begins with its peer URLs.
+    private static String manifest(Difference one) {
+        var slash = one.subject().indexOf('/');
+        var file = one.subject().substring(slash) + " on " + one.subject().substring(0, slash);
+        return file + " is " + (one.is().isEmpty() ? "gone" : one.is());
+    }
+
+    private static String firstWord(String fact) {
+        return fact.split(" ", 2)[0];
+    }
+
     static String host(Fingerprint seen, String id) {
-        return Url.parse(seen.facts().getOrDefault("member/" + id, "").replaceFirst("^\\[(.*?)(,|] ).*", "$1"))
-                .map(Url::host)
-                .orElse(id);
+        return seen.member(id).flatMap(MemberFact::host).orElse(id);
     }
 }

@@ -41,8 +41,7 @@ public final class EventNotices {
             case RunEvent.VoteLapsed(var person, _, var why) ->
                 List.of(new Notice.VoteCast(
                         now.run(), digest(now), person, false, why + " The plan waits for another vote."));
-            case RunEvent.Permitted(var by) ->
-                List.of(run(now, "running: approved by " + String.join(", ", by) + ", looking before step 1"));
+            case RunEvent.Permitted(var by) -> List.of(run(now, "running: approved by " + String.join(", ", by) + "."));
             case RunEvent.Intended(var mark) -> List.of(step(now, mark, Notice.StepState.STARTED, title(now, mark)));
             case RunEvent.Acted(var mark, var notes) ->
                 notes.isEmpty()
@@ -55,9 +54,13 @@ public final class EventNotices {
                         now,
                         mark,
                         Notice.StepState.DEFERRED,
-                        "not now: " + why + "; again in " + pause.toSeconds() + " s"));
+                        "not yet: " + Sentences.ended(why) + " Next try in " + pause.toSeconds() + " s."));
             case RunEvent.Unknown(var mark, var why) ->
-                List.of(step(now, mark, Notice.StepState.UNKNOWN, "outcome unknown: " + why + "; looking"));
+                List.of(step(
+                        now,
+                        mark,
+                        Notice.StepState.UNKNOWN,
+                        "outcome unknown: " + Sentences.ended(why) + " I am checking whether it happened."));
             case RunEvent.NotDone(var mark, var proof) ->
                 List.of(step(now, mark, Notice.StepState.NOT_DONE, "it did not happen: " + proof));
             case RunEvent.Verified verified -> verified(now, verified);
@@ -72,11 +75,11 @@ public final class EventNotices {
                         now,
                         mark,
                         Notice.StepState.WAITING,
-                        "step " + step + " does not hold any more and runs again: " + title(now, Mark.forward(step))));
+                        "step " + step + " has lost its effect and runs again: " + title(now, Mark.forward(step))));
             case RunEvent.Diagnosed(var findings) ->
                 List.of(new Notice.Reported(now.run().value(), FindingText.report(findings), Notice.Audience.ROOM));
             case RunEvent.Rebooted(_, var host, _) ->
-                List.of(run(now, "running: " + host + " rebooted. It is as the plan needs it, so the run goes on."));
+                List.of(run(now, "running: " + host + " rebooted. It still matches the plan, so the run continues."));
             case RunEvent.NeedsPerson(var why, var choices) ->
                 List.of(run(now, "needs a person: " + why + lastLine(choices)));
             case RunEvent.Heard output -> List.of(hostLines(now, output));
@@ -86,11 +89,10 @@ public final class EventNotices {
                         now,
                         now.state() == RunState.RUNNING
                                 ? Vote.speaker(person, account) + " asked to stop: "
-                                        + (isSaving(now)
-                                                ? "the snapshot is broken off"
-                                                : "the step that runs is finished first")
-                                : now.state().word() + ": " + Vote.speaker(person, account) + " is against going on"));
-            case RunEvent.Stopped(var left) -> List.of(run(now, "stopped: " + left + " Say `resume` or `abort`."));
+                                        + (isSaving(now) ? "I cancel the snapshot" : "I finish the current step first")
+                                : now.state().word() + ": " + Vote.speaker(person, account)
+                                        + " objects to continuing"));
+            case RunEvent.Stopped(var left) -> List.of(run(now, "stopped: " + left + "\nSay `resume` or `abort`."));
             case RunEvent.Resumed(var person, var account) ->
                 List.of(run(now, onward(now, Vote.speaker(person, account), " resumed it", "resume")));
             case RunEvent.RetryAsked(var person, var account) ->
@@ -98,11 +100,12 @@ public final class EventNotices {
             case RunEvent.AbortAsked(var person, var account) ->
                 List.of(run(
                         now,
-                        "running: " + Vote.speaker(person, account) + " aborts; taking back what can be taken back"));
-            case RunEvent.Parked(var left) -> List.of(run(now, "paused: I am going down. " + left));
+                        "running: " + Vote.speaker(person, account) + " said `abort`. I undo what can be undone."));
+            case RunEvent.Parked(var left) ->
+                List.of(run(now, "paused: I am shutting down, and continue when I am back. " + left));
             case RunEvent.Recovered(var where) -> List.of(run(now, now.state().word() + ": " + where));
-            case RunEvent.Closed(var state, var summary) ->
-                List.of(run(now, state.word() + ": " + summary + kept(sealed)));
+            case RunEvent.Closed(_, var summary) ->
+                List.of(run(now, now.word() + ": " + withCheckpoint(summary, sealed)));
         };
     }
 
@@ -115,13 +118,18 @@ public final class EventNotices {
     private static String onward(Progress now, String who, String does, String word) {
         return now.state() == RunState.RUNNING
                 ? "running: " + who + does
-                : now.state().word() + ": " + who + " is for it. " + Eligibility.missing(now.request(), now.support())
-                        + " Say `" + word + "` for that.";
+                : now.state().word() + ": " + who + " wants to continue. "
+                        + Eligibility.missing(now.request(), now.support()) + "\nTo agree, say `" + word + "`.";
     }
 
-    /// Adds the checkpoint, so that the chat keeps a copy that the record's owner cannot change.
-    private static String kept(Checkpoint sealed) {
-        return sealed.equals(Checkpoint.EMPTY) ? "" : " Checkpoint of the record: " + sealed.text() + ".";
+    /// Adds the checkpoint, so that the chat keeps a copy that the record's owner cannot change. What is left to do
+    /// stays at the end.
+    private static String withCheckpoint(String summary, Checkpoint sealed) {
+        var parts = summary.split("\n", 2);
+        return sealed.equals(Checkpoint.EMPTY)
+                ? summary
+                : Sentences.lines(
+                        parts[0], "Checkpoint of the record: " + sealed.text() + ".", parts.length > 1 ? parts[1] : "");
     }
 
     /// Returns one line with the record's checkpoint and the run that ended there. Empty while the run is open, and
@@ -135,7 +143,7 @@ public final class EventNotices {
     }
 
     private static List<Notice> verified(Progress now, RunEvent.Verified event) {
-        var text = (event.already() ? "already so: " : "") + event.proof() + " ("
+        var text = (event.already() ? "already done: " : "") + event.proof() + " ("
                 + event.evidence().line() + ")";
         var line = step(now, event.mark(), Notice.StepState.VERIFIED, text);
         var quiet = !event.mark().isBack()
@@ -155,12 +163,14 @@ public final class EventNotices {
                 .filter(fact ->
                         fact.getKey().startsWith("health/") && fact.getValue().equals("down"))
                 .map(fact -> fact.getKey().substring("health/".length()))
-                .filter(id ->
-                        event.seen().facts().getOrDefault("member/" + id, "").endsWith("voter"))
+                .filter(id -> event.seen()
+                        .member(id)
+                        .filter(member -> !member.learner())
+                        .isPresent())
                 .map(id -> DriftText.host(event.seen(), id))
                 .toList();
         if (event.quorum().voters() == 0) {
-            return "health: no quorum to be seen";
+            return "health: no quorum";
         }
         return "health: " + event.quorum().words()
                 + (down.isEmpty() ? "" : ", down: " + String.join(", ", down))
@@ -215,7 +225,7 @@ public final class EventNotices {
 
     private static String title(Progress now, Mark mark) {
         var step = now.request().plan().step(mark.step());
-        return mark.isBack() ? step.undo().words() + " (" + step.title() + ")" : step.title();
+        return mark.isBack() ? step.undo().words() : step.title();
     }
 
     /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it.
@@ -252,6 +262,7 @@ public final class EventNotices {
                 + (now.state() == RunState.WAITING
                         ? ", " + now.request().needs() + ", expires "
                                 + Utc.clock(now.request().expires())
-                        : ", " + where(now) + " of " + now.steps() + (now.last().isEmpty() ? "" : ": " + now.last()));
+                        : ", " + where(now) + " of " + now.steps()
+                                + (now.last().isEmpty() ? "" : ": " + now.lastInOneLine()));
     }
 }

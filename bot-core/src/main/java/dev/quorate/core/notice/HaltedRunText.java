@@ -8,12 +8,14 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.Progress;
-import java.util.Locale;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Describes in a sentence or two the state that a halted run leaves behind.
 public final class HaltedRunText {
+    private static final int MOST_NAMED = 3;
+
     private HaltedRunText() {}
 
     /// Describes the state between two steps, or at a failed step.
@@ -22,7 +24,7 @@ public final class HaltedRunText {
             return "Nothing has been changed.";
         }
         var next = progress.mark().step() <= progress.steps() && progress.mark().step() >= 1
-                ? " Next would be " + progress.mark() + ": "
+                ? " Next is " + progress.mark() + ": "
                         + progress.request().plan().step(progress.mark().step()).title() + "."
                 : "";
         return done(progress) + passed(progress) + next;
@@ -37,9 +39,9 @@ public final class HaltedRunText {
             default -> "Steps 1 to " + standing + " of " + steps + " are done";
         };
         if (!progress.left().isEmpty()) {
-            return done + ". Not taken back: steps " + titles(progress, left(progress)) + ".";
+            return done + ". Not undone: " + titles(progress, left(progress)) + ".";
         }
-        return done + "; after the last step: " + ThreadLines.words(progress.quorum()) + ".";
+        return done + ". After the last step: " + ThreadLines.words(progress.quorum()) + ".";
     }
 
     private static IntStream left(Progress progress) {
@@ -48,7 +50,8 @@ public final class HaltedRunText {
 
     private static String titles(Progress progress, IntStream steps) {
         var plan = progress.request().plan();
-        return steps.mapToObj(number -> number + " (" + plan.step(number).title() + ")")
+        return steps.mapToObj(
+                        number -> "step " + number + " (" + plan.step(number).title() + ")")
                 .collect(Collectors.joining(", "));
     }
 
@@ -58,8 +61,8 @@ public final class HaltedRunText {
         return hosts.isEmpty()
                 ? ""
                 : " kubelet is stopped on " + hosts.stream().map(Address::value).collect(Collectors.joining(", "))
-                        + ". Kubernetes evicts a node's pods five minutes after that, and they start on other nodes."
-                        + " To keep them where they are, let this run go on before then.";
+                        + ". Five minutes after that stop, Kubernetes evicts the node's pods. To prevent that,"
+                        + " continue this run before then.";
     }
 
     /// Describes what `abort` would do at this point, with a leading space.
@@ -68,23 +71,23 @@ public final class HaltedRunText {
             return ofFirstAbort(progress);
         }
         return progress.phase() == Progress.Phase.UNTOUCHED
-                ? " `abort` once more ends the run and leaves everything as it is."
-                : " `abort` leaves it as it is and takes back the rest.";
+                ? " Another `abort` ends the run and leaves everything as it is."
+                : " `abort` skips this step and undoes the rest.";
     }
 
     /// Describes the first thing that `abort` would do, because it may have a cost. Returns an empty string if there
     /// is nothing to undo or the rollback is already under way.
     public static String ofFirstAbort(Progress progress) {
         if (progress.request().plan().isLastComparison(progress.mark().step())) {
-            return " `abort` ends it here and leaves everything as it is.";
+            return " `abort` ends the run and leaves everything as it is.";
         }
         for (var number = progress.mark().isBack() ? 0 : progress.backFrom(); number > 0; number--) {
             switch (progress.request().plan().step(number).undo()) {
                 case Undo.By by -> {
-                    return " `abort` begins with step " + number + ": " + by.words() + "." + extent(progress, number);
+                    return " `abort` will " + by.words() + "." + extent(progress, number);
                 }
                 case Undo.Impossible _ -> {
-                    return " `abort` ends it here.";
+                    return " `abort` ends the run and undoes nothing.";
                 }
                 case Undo.NotNeeded _ -> {}
             }
@@ -92,47 +95,47 @@ public final class HaltedRunText {
         return "";
     }
 
-    /// An undo says `it`, so the step is named. The way back ends at the first step that has none.
+    /// Says how far the way back goes after its first step. It ends at the first step that has no undo.
     private static String extent(Progress progress, int first) {
         var plan = progress.request().plan();
         var stays = IntStream.range(1, first).filter(progress::stays).max();
-        return " That undoes \"" + plan.step(first).title() + "\", and it goes on backwards."
+        var last = IntStream.range(stays.orElse(0) + 1, first)
+                .filter(number -> plan.step(number).undo() instanceof Undo.By)
+                .min();
+        return (last.isEmpty() ? "" : " Then it undoes the earlier steps, back to step " + last.getAsInt() + ".")
                 + (stays.isEmpty()
                         ? ""
-                        : stays.getAsInt() == 1 ? " Step 1 stays." : " Steps 1 to " + stays.getAsInt() + " stay.");
+                        : stays.getAsInt() == 1
+                                ? " Step 1 stays done."
+                                : " Steps 1 to " + stays.getAsInt() + " stay done.");
+    }
+
+    /// Returns what is left to do after an abort, in sentences with a leading space each.
+    public static String leftAfterAbort(Progress progress) {
+        if (progress.request().plan().isLastComparison(progress.mark().step())) {
+            return " Ask `health` to compare the data again.";
+        }
+        return StoppedHostsText.ofKubelets(progress)
+                + (kept(progress).isEmpty() ? "" : " First ask `health`." + StoppedHostsText.words(progress));
     }
 
     /// Describes the state after every reversible step was either undone or deliberately left in place.
     public static String afterAbort(Progress progress) {
         if (progress.request().plan().isLastComparison(progress.mark().step())) {
-            return givenUp(progress) + " `health` compares it again.";
-        }
-        return givenUp(progress)
-                + StoppedHostsText.ofKubelets(progress)
-                + (kept(progress).isEmpty()
-                        ? ""
-                        : StoppedHostsText.words(progress) + " Look at `health` and `members` before anything else.");
-    }
-
-    /// The beginning of `afterAbort`: what is so, without what is left to do.
-    static String givenUp(Progress progress) {
-        if (progress.request().plan().isLastComparison(progress.mark().step())) {
-            return "Ended by hand: all changes of this plan are done and stay, and the data of the voters was not"
-                    + " proven to be the same.";
+            return "All changes of this plan are done and stay. I could not confirm that the voters hold the same"
+                    + " data.";
         }
         var kept = kept(progress);
         var running = startedForGood(progress);
         if (kept.isEmpty() && !running.isEmpty() && !LoneMemberText.wasStarted(progress)) {
-            return "Given up. etcd stays started on " + running
-                    + ", with all that was written since; the rest was taken back.";
+            return "etcd keeps running on " + running + ", with all writes made since its start. The rest was undone.";
         }
         if (kept.isEmpty() && LoneMemberText.wasStarted(progress)) {
-            return "Given up; the copy from before the lone start is back, without anything that was written since.";
+            return "The backup is restored. It lacks any writes made while the member ran alone.";
         }
         return kept.isEmpty()
-                ? "Given up; everything that was changed has been taken back."
-                : "Given up." + LoneMemberText.of(progress) + taken(progress) + " Not taken back: steps " + kept + "."
-                        + passed(progress);
+                ? "All changes were undone."
+                : (LoneMemberText.of(progress) + notUndone(progress) + passed(progress) + taken(progress)).strip();
     }
 
     /// Lists the hosts of a joint start, which has no undo. Other plans start only what they have stopped or added.
@@ -146,15 +149,24 @@ public final class HaltedRunText {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String kept(Progress progress) {
+    private static List<Integer> kept(Progress progress) {
         var plan = progress.request().plan();
-        return titles(
-                progress,
-                IntStream.concat(
-                                IntStream.rangeClosed(
-                                        1, Math.max(0, progress.mark().step())),
-                                left(progress))
-                        .filter(number -> !(plan.step(number).undo() instanceof Undo.NotNeeded)));
+        return IntStream.concat(
+                        IntStream.rangeClosed(1, Math.max(0, progress.mark().step())), left(progress))
+                .filter(number -> !(plan.step(number).undo() instanceof Undo.NotNeeded))
+                .boxed()
+                .toList();
+    }
+
+    /// Names each step, except for a long run of steps that the plan meant to stay.
+    private static String notUndone(Progress progress) {
+        var kept = kept(progress);
+        var last = progress.mark().step();
+        if (kept.size() <= MOST_NAMED || last < 1 || !progress.stays(last)) {
+            return " Not undone: " + titles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
+        }
+        return " Steps 1 to " + last + " stay done."
+                + (progress.left().isEmpty() ? "" : " Not undone: " + titles(progress, left(progress)) + ".");
     }
 
     /// Describes data that hosts have and the cluster lacks, in whole sentences with a leading space each.
@@ -170,21 +182,14 @@ public final class HaltedRunText {
     }
 
     private static String taken(Progress progress) {
-        var step = progress.mark().step();
-        if (step < 1) {
-            return " Taken back: all the others.";
-        }
-        if (progress.begun() <= step) {
-            return "";
-        }
-        return " Taken back after step " + step + ": all that could be.";
+        return progress.begun() > progress.mark().step() ? " The other steps were undone." : "";
     }
 
     private static String passed(Progress progress) {
         var passed = progress.pointsPassed();
         return passed.isEmpty()
                 ? ""
-                : " Step " + passed.getFirst() + " has no way back: "
+                : " Step " + passed.getFirst() + " cannot be undone: "
                         + ((Undo.Impossible) progress.request()
                                         .plan()
                                         .step(passed.getFirst())
@@ -195,12 +200,21 @@ public final class HaltedRunText {
     /// Returns what a restarted bot reports about a run that it finds open.
     public static String found(Progress progress) {
         return switch (progress.state()) {
-            case WAITING -> "It still waits: " + progress.request().needs() + ".";
+            case WAITING -> "The plan still waits. It " + progress.request().needs() + ".";
             case NEEDS_PERSON, STOPPED ->
-                "It is still halted: " + progress.last() + EventNotices.offer(progress.choices());
+                Sentences.lines("The run is still halted: " + progress.last(), EventNotices.offer(progress.choices()));
             case RUNNING, PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID ->
-                progress.mark() + " was "
-                        + progress.phase().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ". " + of(progress);
+                "When I left, " + progress.mark() + " " + words(progress.phase()) + ". " + of(progress);
+        };
+    }
+
+    private static String words(Progress.Phase phase) {
+        return switch (phase) {
+            case UNTOUCHED -> "had not begun";
+            case INTENDED, UNKNOWN -> "had begun, with an unknown outcome";
+            case ACTED, ACTED_IN_VAIN -> "had run, but was not confirmed";
+            case FAILED -> "had failed";
+            case GIVEN_UP -> "was skipped";
         };
     }
 }

@@ -22,9 +22,11 @@ final class LoneMemberText {
         }
         var start = loneStart(progress, number).orElseThrow();
         return progress.left().contains(number + 1)
-                ? " " + start.host() + " keeps its data, but force-new-cluster may still be set there. Add no member"
-                        + " before that is gone: `systemctl cat " + start.unit() + "` there shows my drop-in."
-                : " " + start.host() + " goes on alone with all that was written to it, without force-new-cluster.";
+                ? " " + start.host()
+                        + " keeps its data, but force-new-cluster may still be set there. Add no member until it is"
+                        + " gone. To find my drop-in, run `systemctl cat "
+                        + start.unit() + "` there."
+                : " " + start.host() + " keeps running alone with all its data, without force-new-cluster.";
     }
 
     private static Optional<Integer> step(Progress progress) {

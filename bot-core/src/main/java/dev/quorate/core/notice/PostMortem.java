@@ -8,14 +8,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The key facts of a run, for the end of its thread and the top of its exported record.
 public record PostMortem(Progress run) {
-    /// Matches the step times in the recorded summary. They separate what changed from what is left to do.
-    private static final Pattern TIMES = Pattern.compile(" Approval to here: [^)]*\\)\\.");
+    /// Up to 0.2.0 a summary was one line, in which the step times stood before what was left to do.
+    private static final Pattern END_OF_RESULT = Pattern.compile("\n| Approval to here: [^)]*\\)\\.");
 
     /// Returns the facts by their headings; none is empty.
     public SequencedMap<String, String> facts() {
@@ -55,10 +56,8 @@ public record PostMortem(Progress run) {
     }
 
     private String result() {
-        var said = parts().getFirst();
-        var title = run.request().plan().title();
-        var result = said.startsWith(title) ? said.substring(title.length()).replaceFirst("^[:;] ", "") : said;
-        return (result.isEmpty() ? run.state().word() : result) + snapshots();
+        var result = run.state() == RunState.DONE ? run.quorum().words() + "." : parts().getFirst();
+        return (result.isEmpty() ? run.word() : result) + snapshots();
     }
 
     private String snapshots() {
@@ -71,10 +70,7 @@ public record PostMortem(Progress run) {
 
     /// The last words on record, parted into what happened and what is left to do, if they say that.
     private List<String> parts() {
-        var facts = run.state() == RunState.FAILED ? HaltedRunText.givenUp(run) : "";
-        return !facts.isEmpty() && run.last().startsWith(facts)
-                ? List.of(facts, run.last().substring(facts.length()))
-                : List.of(TIMES.split(run.last(), 2));
+        return run.state().over() ? List.of(END_OF_RESULT.split(run.last(), 2)) : List.of(run.lastInOneLine());
     }
 
     public String took() {
@@ -87,15 +83,21 @@ public record PostMortem(Progress run) {
     }
 
     public String left() {
+        return next().orElse("nothing");
+    }
+
+    /// Returns whole sentences, or empty if nothing is left to do.
+    Optional<String> next() {
         var parts = parts();
         if (parts.size() == 2 && !parts.getLast().isBlank()) {
-            return parts.getLast().strip();
+            return Optional.of(parts.getLast().strip());
         }
         if (run.state() == RunState.DONE) {
-            return "nothing";
+            return Optional.empty();
         }
-        return run.state().over()
-                ? "ask `health`, for the repair was not finished"
-                : "it is still " + run.state().word();
+        return Optional.of(
+                run.state().over()
+                        ? "The repair was not finished. Ask `health`."
+                        : "The run is not over. Ask `status`.");
     }
 }

@@ -16,21 +16,21 @@ public final class RecheckText {
         var plan = run.request().plan();
         var strange = Drift.of(run, seen.fingerprint());
         var age = Duration.between(plan.observedAt(), now);
-        var evidence = "Looked at " + Utc.clock(seen.at()) + "; its evidence is " + words(age) + " old"
+        var evidence = "I checked at " + Utc.clock(seen.at()) + ". The plan is " + words(age) + " old"
                 + (run.state() == RunState.WAITING
-                        ? ", it expires " + Utc.clock(run.request().expires()) + "."
+                        ? " and expires at " + Utc.clock(run.request().expires()) + "."
                         : ".");
         return strange.isEmpty()
-                ? "Plan " + plan.digest() + " still fits what is there. " + evidence
-                : "Plan " + plan.digest() + " does not fit what is there any more: "
+                ? "Plan " + plan.digest() + " still matches the cluster. " + evidence
+                : "Plan " + plan.digest() + " no longer matches the cluster: "
                         + DriftText.of(strange, run.baseline())
                         + ". " + evidence + " " + consequence(run);
     }
 
     private static String consequence(Progress run) {
         return run.touched()
-                ? "The run stops before its next step if that stays so."
-                : "It would be void before its first step; ask again for a plan of what is there now.";
+                ? "Unless that changes, the run stops before its next step."
+                : "It will not run, so ask again for a new plan.";
     }
 
     private static String words(Duration age) {

@@ -125,23 +125,23 @@ final class StoppedHostsText {
         var at = host.address();
         var unit = host.unit();
         if (!masked.contains(at) && isLeftOut(at)) {
-            return " " + at + " is no member now, and etcd is stopped there. To bring it back, ask `add member "
+            return " " + at + " is no longer a member, and etcd is stopped there. To bring it back, ask `add member "
                     + name(at).orElseThrow() + " at " + at + "`.";
         }
         if (!masked.contains(at)) {
-            return " " + at + " has the restored data, and etcd is stopped there: `systemctl start " + unit
-                    + "` on it brings it in.";
+            return " " + at + " has the restored data, but etcd is stopped. To bring it in, run `systemctl start "
+                    + unit + "` there.";
         }
-        var held = " " + unit + " on " + at + " is held down: it is masked"
-                + (disabled.contains(at) ? ", and no boot starts it" : "");
+        var held = " " + unit + " on " + at + " is masked" + (disabled.contains(at) ? " and disabled" : "");
         var unmask = "`" + Mask.lift(unit) + "`";
         return name(at).filter(_ -> !isMember(at))
-                .map(name -> held + ". It is no member now. To bring it back, type on " + at + " " + unmask
+                .map(name -> held + ". It is no longer a member. To bring it back, type on " + at + " " + unmask
                         + (holding.contains(at) ? " and `" + setAside(host) + "`" : "")
-                        + ", which starts and deletes nothing; then ask `add member " + name + " at " + at + "`.")
-                .orElseGet(() -> held + ". Type " + unmask + " on " + at + ", which starts nothing; then ask `"
+                        + ". That starts nothing and deletes nothing. Then ask `add member " + name + " at " + at
+                        + "`.")
+                .orElseGet(() -> held + ". Type " + unmask + " on " + at + ". That starts nothing. Then ask `"
                         + (isWithoutQuorum() ? "recover cluster from " : "replace member ") + at
-                        + "`: I compare its data before it starts.");
+                        + "`. I compare its data before etcd starts.");
     }
 
     /// Says what a kubelet that stays stopped costs. Where etcd is no member, kubelet can run without it.

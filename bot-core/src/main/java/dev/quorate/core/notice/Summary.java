@@ -3,7 +3,6 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.plan.Plan;
@@ -12,16 +11,13 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// The final message of a completed run: what changed, who is healthy, and how long each step took.
+/// The final message of a completed run: the result in one line, and what is left to do in a second one.
 public final class Summary {
     private Summary() {}
 
@@ -32,18 +28,19 @@ public final class Summary {
                 .map(RunEvent.Verified.class::cast)
                 .toList();
         var quorum =
-                verified.isEmpty() ? "" : "; " + verified.getLast().quorum().words();
-        return progress.request().plan().title() + members(progress) + quorum + ". Approval to here: "
-                + seconds(Duration.between(progress.permitted(), now)) + " (" + String.join(", ", steps(entries))
-                + ")." + SetAsideText.of(progress.request().plan(), entries)
-                + SetAsideText.stranded(progress.request().plan())
-                + full(verified)
-                + endpoints(progress.request().plan())
-                + upgrade(progress.request().plan())
-                + (progress.request().plan().onlyClears()
-                        ? " For the plan that was asked for, say `ask again "
-                                + progress.digest().brief() + "`."
-                        : "");
+                verified.isEmpty() ? "" : " Now " + verified.getLast().quorum().words() + ".";
+        return Sentences.lines(
+                progress.request().plan().title() + ", in " + seconds(Duration.between(progress.permitted(), now)) + "."
+                        + quorum,
+                SetAsideText.of(progress.request().plan(), entries)
+                        + SetAsideText.stranded(progress.request().plan())
+                        + full(verified)
+                        + endpoints(progress.request().plan())
+                        + upgrade(progress.request().plan())
+                        + (progress.request().plan().onlyClears()
+                                ? " For the plan that you asked for, say `ask again "
+                                        + progress.digest().brief() + "`."
+                                : ""));
     }
 
     private static String full(List<RunEvent.Verified> verified) {
@@ -52,22 +49,13 @@ public final class Summary {
                 : "";
     }
 
-    private static String members(Progress progress) {
-        return removed(progress)
-                .map(id -> ": member " + id + " is gone"
-                        + added(progress)
-                                .map(fresh -> ", member " + fresh + " has its place")
-                                .orElse(""))
-                .orElse("");
-    }
-
     /// Repeats the card's warning about what this run leaves behind for the next upgrade.
     private static String upgrade(Plan plan) {
         return plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.Promote)
                 ? Version.parse(plan.versions())
                         .filter(VersionEffect.PROMOTION_NOT_SAVED::in)
-                        .map(_ -> " Before an upgrade to 3.6 ask `check upgrade 3.6`: the databases still have the new"
-                                + " member as a learner.")
+                        .map(_ -> " The databases still list the new member as a learner. Before you upgrade to"
+                                + " 3.6, ask `check upgrade 3.6`.")
                         .orElse("")
                 : "";
     }
@@ -80,8 +68,7 @@ public final class Summary {
         }
         return hosts(end).equals(hosts(plan.start()))
                 ? ""
-                : " Let `endpoints` in my configuration name the members' hosts: " + String.join(", ", hosts(end))
-                        + ".";
+                : " Set `endpoints` in my configuration to these hosts: " + String.join(", ", hosts(end)) + ".";
     }
 
     private static Set<String> hosts(Arithmetic members) {
@@ -90,40 +77,7 @@ public final class Summary {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Optional<MemberId> removed(Progress progress) {
-        return progress.request().plan().steps().stream()
-                .flatMap(step ->
-                        step.effects().quorum() instanceof Change.RemoveMember(var id) ? Stream.of(id) : Stream.empty())
-                .findFirst();
-    }
-
-    /// Returns the member id that is in the last accepted state but not in the first.
-    private static Optional<String> added(Progress progress) {
-        var before = progress.request().plan().fingerprint().facts().keySet();
-        return progress.baseline().facts().keySet().stream()
-                .filter(key -> key.startsWith("member/") && !before.contains(key))
-                .map(key -> key.substring("member/".length()))
-                .findFirst();
-    }
-
-    private static List<String> steps(List<Entry> entries) {
-        var lines = new ArrayList<String>();
-        var since = Instant.EPOCH;
-        for (var entry : entries) {
-            switch (entry.event()) {
-                case RunEvent.Permitted _ -> since = entry.at();
-                case RunEvent.Verified(var mark, _, _, _, _, _) -> {
-                    lines.add((mark.isBack() ? "-" : "") + mark.step() + ": "
-                            + seconds(Duration.between(since, entry.at())));
-                    since = entry.at();
-                }
-                default -> {}
-            }
-        }
-        return lines;
-    }
-
     private static String seconds(Duration time) {
-        return String.format(Locale.ROOT, "%.2f s", time.toMillis() / 1000.0);
+        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
     }
 }

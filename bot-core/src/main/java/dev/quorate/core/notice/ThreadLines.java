@@ -7,7 +7,6 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Selects the notices of an event for the thread of a chat with editable cards: one line for each change of state.
@@ -68,8 +67,9 @@ public final class ThreadLines {
                         now.digest().brief(),
                         mark,
                         Notice.StepState.VERIFIED,
-                        mark + " of " + now.steps() + ": " + step.title() + (forGood ? ", no way back" : "") + ". Now "
-                                + words(now.quorum()) + "."))
+                        mark + " of " + now.steps() + ": "
+                                + (mark.isBack() ? step.undo().words() : step.title())
+                                + (forGood ? " (cannot be undone)" : "") + ". Now " + words(now.quorum()) + "."))
                 : List.of();
     }
 
@@ -80,7 +80,7 @@ public final class ThreadLines {
         }
         return quorum.healthy() + " of " + quorum.voters() + " voters healthy, "
                 + (quorum.failureTolerance() == 0
-                        ? "one more failure loses the cluster"
+                        ? "one more failure stops the cluster"
                         : "can lose " + quorum.failureTolerance());
     }
 
@@ -94,11 +94,12 @@ public final class ThreadLines {
         }
         var end = new PostMortem(now);
         var facts = end.facts();
-        return now.state().word() + ": " + now.request().plan().title() + ", approved by " + end.approvers() + ", in "
-                + end.took() + ". Left to do: " + end.left()
-                + Stream.of("Asked by", "Before", "Result")
-                        .map(name -> "\n" + name + ": " + facts.get(name))
-                        .collect(Collectors.joining());
+        return Sentences.lines(
+                now.word() + ": " + now.request().plan().title() + ", in " + end.took() + ". Approved by "
+                        + end.approvers() + ". Asked by " + Sentences.ended(facts.getOrDefault("Asked by", "")),
+                "Before: " + facts.get("Before") + ".",
+                "Result: " + facts.get("Result"),
+                end.next().orElse(""));
     }
 
     private static List<Notice> changed(Progress now, String text) {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.VersionEffect;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +18,7 @@ public sealed interface ClusterCheck extends Check {
     record StillDown(MemberId member) implements ClusterCheck {
         @Override
         public String words() {
-            return "member " + member + " is still listed and still down";
+            return "the member is still down";
         }
 
         @Override
@@ -26,9 +27,9 @@ public sealed interface ClusterCheck extends Check {
                     seen,
                     health -> health.member(member)
                             .map(found -> health.health().get(found.id()) instanceof ClusterHealth.Down(var why)
-                                    ? Verdict.holds("member " + member + " is down: " + why)
-                                    : Verdict.never("member " + member + " answers again"))
-                            .orElse(Verdict.never("member " + member + " is not in the list any more")));
+                                    ? Verdict.holds(found.where() + " is down: " + why)
+                                    : Verdict.never(found.where() + " answers again"))
+                            .orElse(Verdict.never("member " + member + " is no longer in the cluster")));
         }
     }
 
@@ -36,7 +37,7 @@ public sealed interface ClusterCheck extends Check {
     record SnapshotSince(Instant since) implements ClusterCheck {
         @Override
         public String words() {
-            return "a verified snapshot younger than " + since + " exists";
+            return "a verified snapshot from " + Utc.day(since) + " or later exists";
         }
 
         @Override
@@ -44,17 +45,16 @@ public sealed interface ClusterCheck extends Check {
             return seen.snapshot()
                     .filter(snapshot -> !snapshot.at().isBefore(since))
                     .map(snapshot -> Verdict.holds("snapshot of " + snapshot.bytes() + " bytes at revision "
-                            + snapshot.revision() + ", sha256 "
-                            + snapshot.sha256().substring(0, 12) + ", in "
+                            + snapshot.revision() + ", in "
                             + snapshot.path()))
-                    .orElse(Verdict.not("there is no verified snapshot that young"));
+                    .orElse(Verdict.not("there is no verified snapshot for this plan yet"));
         }
     }
 
     record Leads(MemberId member) implements ClusterCheck {
         @Override
         public String words() {
-            return "member " + member + " leads";
+            return "member " + member + " is the leader";
         }
 
         @Override
@@ -62,8 +62,8 @@ public sealed interface ClusterCheck extends Check {
             return Looking.clearly(
                     seen,
                     health -> health.leader().equals(member)
-                            ? Verdict.holds("member " + member + " leads")
-                            : Verdict.not("the leader is " + health.leader()));
+                            ? Verdict.holds(Looking.leader(health))
+                            : Verdict.not(Looking.leader(health)));
         }
     }
 
@@ -71,7 +71,7 @@ public sealed interface ClusterCheck extends Check {
     record LedByAnother(MemberId member) implements ClusterCheck {
         @Override
         public String words() {
-            return "another member than " + member + " leads";
+            return "member " + member + " is no longer the leader";
         }
 
         @Override
@@ -79,15 +79,15 @@ public sealed interface ClusterCheck extends Check {
             return Looking.clearly(
                     seen,
                     health -> health.leader().isNobody() || health.leader().equals(member)
-                            ? Verdict.not("the leader is " + health.leader())
-                            : Verdict.holds("member " + health.leader() + " leads"));
+                            ? Verdict.not(Looking.leader(health))
+                            : Verdict.holds(Looking.leader(health)));
         }
     }
 
     record Absent(MemberId member) implements ClusterCheck {
         @Override
         public String words() {
-            return "member " + member + " is not in the list";
+            return "the member is removed";
         }
 
         @Override
@@ -96,8 +96,8 @@ public sealed interface ClusterCheck extends Check {
                     seen,
                     health -> health.member(member).isEmpty()
                             ? Verdict.holds(
-                                    "the list has " + health.members().size() + " members, " + member + " is not one")
-                            : Verdict.not("member " + member + " is in the list"));
+                                    "member removed; " + health.members().size() + " left")
+                            : Verdict.not(Looking.name(health, member) + " is still a member"));
         }
     }
 
@@ -105,7 +105,7 @@ public sealed interface ClusterCheck extends Check {
     record Joined(Url peerUrl, boolean learner) implements ClusterCheck {
         @Override
         public String words() {
-            return "a " + role() + " at " + peerUrl + " is in the list";
+            return peerUrl + " is in the member list as a " + role();
         }
 
         @Override
@@ -114,9 +114,8 @@ public sealed interface ClusterCheck extends Check {
                     seen,
                     health -> health.withPeerUrl(peerUrl)
                             .filter(member -> member.learner() == learner)
-                            .map(member ->
-                                    Verdict.holds(role() + " " + member.id() + " at " + peerUrl + " is in the list"))
-                            .orElse(Verdict.not("no " + role() + " at " + peerUrl + " is in the list")));
+                            .map(member -> Verdict.holds(peerUrl + " is in the member list as a " + role()))
+                            .orElse(Verdict.not("the member list has no " + role() + " at " + peerUrl)));
         }
 
         private String role() {
@@ -130,7 +129,7 @@ public sealed interface ClusterCheck extends Check {
     record Listed(Url peerUrl) implements ClusterCheck {
         @Override
         public String words() {
-            return "a voter at " + peerUrl + " is in the list, as far as any member can say";
+            return peerUrl + " is in the member list as a voter";
         }
 
         @Override
@@ -147,7 +146,7 @@ public sealed interface ClusterCheck extends Check {
                     .findFirst()
                     .map(view -> Verdict.holds(view.endpoint() + " lists a voter at " + peerUrl
                             + "; there is no quorum until it has started"))
-                    .orElse(Verdict.not("no member that answers lists " + peerUrl));
+                    .orElse(Verdict.not("no member list has " + peerUrl));
         }
     }
 
@@ -155,7 +154,7 @@ public sealed interface ClusterCheck extends Check {
     record NobodyAt(Url peerUrl) implements ClusterCheck {
         @Override
         public String words() {
-            return "nobody in the list has the peer URL " + peerUrl;
+            return "no member has the peer URL " + peerUrl;
         }
 
         @Override
@@ -163,8 +162,9 @@ public sealed interface ClusterCheck extends Check {
             return Looking.clearly(
                     seen,
                     health -> health.withPeerUrl(peerUrl)
-                            .map(member -> Verdict.not("member " + member.id() + " has it"))
-                            .orElse(Verdict.holds("nobody in the list has " + peerUrl)));
+                            .map(member ->
+                                    Verdict.not("member " + member.id() + " already has the peer URL " + peerUrl))
+                            .orElse(Verdict.holds("no member has the peer URL " + peerUrl)));
         }
     }
 
@@ -172,7 +172,7 @@ public sealed interface ClusterCheck extends Check {
     record Answers(Address host, String unit, Url peerUrl) implements ClusterCheck {
         @Override
         public String words() {
-            return "the member at " + peerUrl + " answers as itself";
+            return "etcd on " + host + " answers under its own member id";
         }
 
         @Override
@@ -181,12 +181,12 @@ public sealed interface ClusterCheck extends Check {
                     seen,
                     health -> health.withPeerUrl(peerUrl)
                             .map(member -> answers(seen, health, member))
-                            .orElse(Verdict.never("no member at " + peerUrl + " is in the list")));
+                            .orElse(Verdict.never("no member has the peer URL " + peerUrl)));
         }
 
         private Verdict answers(ClusterState seen, ClusterHealth.Clear health, Member member) {
             if (health.health().get(member.id()) instanceof ClusterHealth.Healthy(var evidence, var version, _)) {
-                return Verdict.holds("member " + member.id() + " answers, etcd " + version + ", " + evidence.line());
+                return Verdict.holds(host + " answers, etcd " + version + ", " + evidence.line());
             }
             var stranger = seen.answered().stream()
                     .filter(view -> view.endpoint().address().equals(host))
@@ -195,7 +195,7 @@ public sealed interface ClusterCheck extends Check {
             return stranger.isPresent()
                     ? Verdict.never(stranger.get().endpoint() + " answers as "
                             + stranger.get().status().memberId() + ", not as " + member.id())
-                    : Verdict.not("member " + member.id() + " does not answer yet" + state(seen));
+                    : Verdict.not(host + " does not answer yet" + state(seen));
         }
 
         private String state(ClusterState seen) {
@@ -236,7 +236,7 @@ public sealed interface ClusterCheck extends Check {
     record AllHealthy(int voters, long revision) implements ClusterCheck {
         @Override
         public String words() {
-            return "all " + voters + " voters are healthy, none else is listed, revision is at least " + revision;
+            return "all " + voters + " members are healthy voters, and the revision is at least " + revision;
         }
 
         @Override
@@ -247,17 +247,19 @@ public sealed interface ClusterCheck extends Check {
         Verdict on(ClusterHealth.Clear health) {
             var quorum = health.quorum();
             if (quorum.voters() != voters || health.members().size() != voters) {
-                return Verdict.not("the list has " + health.members());
+                return Verdict.not("I expected " + voters + (voters == 1 ? " voter" : " voters")
+                        + ", but the members are " + Looking.members(health));
             }
             if (quorum.healthy() < voters) {
                 return Verdict.not(quorum.words());
             }
             if (!health.alarms().isEmpty()) {
-                return Verdict.not("alarms are raised: " + health.alarms());
+                return Verdict.not("the " + health.alarms().getFirst().kind() + " alarm is raised");
             }
             return health.revision() >= revision
-                    ? Verdict.holds(quorum.words() + ", revision " + health.revision() + ", leader " + health.leader())
-                    : Verdict.never("revision " + health.revision() + " is lower than " + revision + " was");
+                    ? Verdict.holds(quorum.words() + ", revision " + health.revision() + ", leader "
+                            + Looking.name(health, health.leader()))
+                    : Verdict.never("the revision went back from " + revision + " to " + health.revision());
         }
     }
 
@@ -265,7 +267,7 @@ public sealed interface ClusterCheck extends Check {
     record StandsAlone(MemberId member) implements ClusterCheck {
         @Override
         public String words() {
-            return "member " + member + " is the only one and healthy";
+            return "the cluster has one member, and it is healthy";
         }
 
         @Override
@@ -275,10 +277,10 @@ public sealed interface ClusterCheck extends Check {
                     health -> health.members().size() == 1
                                     && health.members().getFirst().id().equals(member)
                                     && health.quorum().healthy() == 1
-                            ? Verdict.holds("member " + member + " of cluster " + health.id()
-                                    + " is the only one and healthy, revision " + health.revision())
-                            : Verdict.not(health.quorum().words() + ", members "
-                                    + health.members().stream().map(Member::id).toList() + leftover(health)));
+                            ? Verdict.holds(Looking.name(health, member) + " is the only member and healthy, revision "
+                                    + health.revision())
+                            : Verdict.not(health.quorum().words() + "; the members are " + Looking.members(health)
+                                    + leftover(health)));
         }
 
         /// Explains how to remove a leftover learner, which the lone voter is able to do.
@@ -287,7 +289,7 @@ public sealed interface ClusterCheck extends Check {
                     .filter(Member::learner)
                     .findFirst()
                     .map(learner -> "; etcd has kept a learner (" + VersionEffect.LONE_START_KEEPS_LEARNER.source()
-                            + "): `etcdctl member remove " + learner.id() + "`, then `retry`")
+                            + "). Run `etcdctl member remove " + learner.id() + "`, then say `retry`")
                     .orElse("");
         }
     }
@@ -330,7 +332,7 @@ public sealed interface ClusterCheck extends Check {
     record PeerUrlIs(MemberId member, Url peerUrl) implements ClusterCheck {
         @Override
         public String words() {
-            return "member " + member + " has the peer URL " + peerUrl + " and no other";
+            return "the member's only peer URL is " + peerUrl;
         }
 
         @Override
@@ -339,9 +341,9 @@ public sealed interface ClusterCheck extends Check {
                     seen,
                     health -> health.member(member)
                             .map(found -> found.peerUrls().equals(List.of(peerUrl))
-                                    ? Verdict.holds("member " + member + " has the peer URL " + peerUrl)
+                                    ? Verdict.holds("the peer URL is " + peerUrl)
                                     : Verdict.not("its peer URLs are " + found.peerUrls()))
-                            .orElse(Verdict.never("member " + member + " is not in the list")));
+                            .orElse(Verdict.never("member " + member + " is no longer in the cluster")));
         }
     }
 }

@@ -20,7 +20,7 @@ public sealed interface DataCheck extends Check {
     record DownWithoutMore(MemberId member, Address host) implements DataCheck {
         @Override
         public String words() {
-            return "member " + member + " is still down and holds nothing that the cluster lacks";
+            return host + " is still down, and the cluster has all its data";
         }
 
         @Override
@@ -37,14 +37,14 @@ public sealed interface DataCheck extends Check {
 
         private Verdict compared(Copies copies, String down) {
             return switch (copies.standing(host)) {
-                case Copies.Covered _ -> Verdict.holds(down + "; it holds nothing that the cluster lacks");
+                case Copies.Covered _ -> Verdict.holds(down + "; the cluster has all its data");
                 case Copies.Ruined _ -> Verdict.holds(down + "; its log and its database are damaged");
                 case Copies.Further _, Copies.Apart _ ->
                     Verdict.never(copies.words(host) + ". End this run with `abort`, which leaves etcd"
                             + " stopped there, and ask `recover cluster from " + host + "`");
                 case Copies.Unsure _ ->
-                    Verdict.not("the cluster cannot tell any more whether it has the newest change on " + host);
-                case Copies.Unread _ -> Verdict.not("how far the data on " + host + " goes cannot be read now");
+                    Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
+                case Copies.Unread _ -> Verdict.not("I cannot read the revision of the data on " + host + " right now");
             };
         }
     }
@@ -58,7 +58,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public String words() {
-            return "none of " + others + " holds more than " + host;
+            return "no other host holds more than " + host;
         }
 
         @Override
@@ -105,7 +105,7 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public String words() {
-            return "none of " + others + " would overwrite what " + host + " holds";
+            return "no other member would overwrite the data of " + host;
         }
 
         @Override
@@ -121,8 +121,8 @@ public sealed interface DataCheck extends Check {
                 }
                 if (end(seen, host).get().isOverruledBy(end(seen, other).get())) {
                     return Verdict.never(other + " has less data than " + host
-                            + " and a later term, so it would be elected. Start nothing. End this run with `abort`,"
-                            + " and ask `recover cluster from "
+                            + " and a later term, so it would be elected and overwrite that data. Start nothing. End"
+                            + " this run with `abort`, and ask `recover cluster from "
                             + host + "`");
                 }
             }
@@ -159,7 +159,7 @@ public sealed interface DataCheck extends Check {
     record SameData(int atLeast) implements DataCheck {
         @Override
         public String words() {
-            return atLeast + " voters or more are healthy, and all of these hold the same data";
+            return "at least " + atLeast + " voters are healthy and hold the same data";
         }
 
         @Override
@@ -186,7 +186,7 @@ public sealed interface DataCheck extends Check {
     record OutsideMajority(MemberId member) implements DataCheck {
         @Override
         public String words() {
-            return "a majority holds the same data, and member " + member + " is not part of it";
+            return "a majority holds the same data without this member";
         }
 
         @Override
@@ -198,15 +198,15 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.clearly(seen, picture -> {
                 if (picture.member(member).isEmpty()) {
-                    return Verdict.never("member " + member + " is not in the list any more");
+                    return Verdict.never("member " + member + " is no longer in the cluster");
                 }
                 if (picture.agreeing().isEmpty()) {
-                    return Verdict.not("no majority of the voters is seen to hold the same data");
+                    return Verdict.not("I see no majority with the same data");
                 }
                 return picture.agreeing().contains(member)
-                        ? Verdict.never("member " + member + " holds the same data as the majority")
-                        : Verdict.holds(picture.agreeing().size() + " voters hold the same data, and member " + member
-                                + " is not one of them");
+                        ? Verdict.never(Looking.name(picture, member) + " holds the same data as the majority")
+                        : Verdict.holds(picture.agreeing().size() + " voters hold the same data, and "
+                                + Looking.name(picture, member) + " is not one of them");
             });
         }
     }
@@ -214,7 +214,7 @@ public sealed interface DataCheck extends Check {
     record NotCorrupt() implements DataCheck {
         @Override
         public String words() {
-            return "no alarm CORRUPT is raised";
+            return "there is no CORRUPT alarm";
         }
 
         @Override
@@ -222,8 +222,8 @@ public sealed interface DataCheck extends Check {
             return Looking.clearly(
                     seen,
                     picture -> picture.isCorrupt()
-                            ? Verdict.not("the alarm CORRUPT is raised")
-                            : Verdict.holds("no alarm CORRUPT is raised"));
+                            ? Verdict.not("the CORRUPT alarm is raised")
+                            : Verdict.holds("there is no CORRUPT alarm"));
         }
     }
 
@@ -231,7 +231,7 @@ public sealed interface DataCheck extends Check {
     record WritesAlone(MemberId member) implements DataCheck {
         @Override
         public String words() {
-            return "member " + member + " is the only one, healthy, and takes writes";
+            return "the only member is healthy and accepts writes";
         }
 
         @Override
@@ -243,15 +243,15 @@ public sealed interface DataCheck extends Check {
         public Verdict on(ClusterState seen) {
             return new ClusterCheck.StandsAlone(member).on(seen) instanceof Verdict.Not not
                     ? not
-                    : Verdict.holds("member " + member + " is the only one, and "
+                    : Verdict.holds("one member is up, and "
                             + (FreeingSpace.in(seen).isPresent()
                                     ? "its full database refuses writes"
-                                    : "a write came through"));
+                                    : "a test write succeeded"));
         }
     }
 
     private static Verdict unread(Address host) {
-        return Verdict.not("how far the data on " + host + " goes cannot be read now");
+        return Verdict.not("I cannot read the revision of the data on " + host + " right now");
     }
 
     private static boolean isDamaged(ClusterState seen, Address host) {

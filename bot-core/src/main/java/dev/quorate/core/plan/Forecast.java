@@ -62,18 +62,25 @@ public record Forecast(List<Row> rows) {
         return rows.getLast().after();
     }
 
-    /// One sentence about the window in which a single failure loses the cluster; empty when there is none.
+    /// One clause about the window in which a single failure stops the cluster. Empty when there is none, or when the
+    /// plan leaves the quorum alone.
     public Optional<String> window() {
         var fragile =
                 rows.stream().filter(row -> !row.cannotBeSpared().isEmpty()).toList();
-        if (fragile.isEmpty()) {
+        if (fragile.isEmpty()
+                || rows.stream()
+                        .allMatch(row ->
+                                row.during().equals(first()) && row.after().equals(first()))) {
             return Optional.empty();
         }
         var who = fragile.stream()
                 .flatMap(row -> row.cannotBeSpared().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-        return Optional.of("while steps " + fragile.getFirst().step() + " to "
-                + fragile.getLast().step() + " run, losing " + String.join(" or ", who) + " loses the cluster");
+        var steps = fragile.size() == 1
+                ? "step " + fragile.getFirst().step()
+                : "steps " + fragile.getFirst().step() + " to "
+                        + fragile.getLast().step();
+        return Optional.of("during " + steps + ", losing " + String.join(" or ", who) + " stops the cluster");
     }
 
     /// Warns if the plan ends with an even number of voters: the extra member can fail, and it raises the majority by
@@ -82,7 +89,7 @@ public record Forecast(List<Row> rows) {
         var voters = last().voters();
         return voters > 0 && voters % 2 == 0
                 ? Optional.of(
-                        "it ends with " + voters + " voters, which tolerate no more failures than " + (voters - 1))
+                        "The cluster ends with " + voters + " voters, which is no safer than " + (voters - 1) + ".")
                 : Optional.empty();
     }
 }

@@ -28,7 +28,7 @@ public sealed interface HostCheck extends Check {
         public Verdict on(ClusterState seen) {
             return Looking.atUnit(seen, host, found -> {
                 if (!found.name().equals(unit)) {
-                    return Verdict.never(found.name() + " owns etcd on " + host + ", not " + unit);
+                    return Verdict.never(found.name() + " runs etcd on " + host + ", not " + unit);
                 }
                 return found.masked() && found.stopped()
                         ? Verdict.holds(unit + " is masked and " + found.activeState())
@@ -60,7 +60,7 @@ public sealed interface HostCheck extends Check {
     record Cleared(Address host, String unit) implements HostCheck {
         @Override
         public String words() {
-            return unit + " on " + host + " is not masked and has no drop-in of ours";
+            return unit + " on " + host + " is not masked and has no temporary drop-in";
         }
 
         @Override
@@ -102,7 +102,7 @@ public sealed interface HostCheck extends Check {
     record NothingAside(Address host, String dataDirectory, String suffix) implements HostCheck {
         @Override
         public String words() {
-            return "nothing in " + dataDirectory + " on " + host + " is called *." + suffix;
+            return "nothing in " + dataDirectory + " on " + host + " ends in ." + suffix;
         }
 
         @Override
@@ -111,8 +111,8 @@ public sealed interface HostCheck extends Check {
                     seen,
                     host,
                     data -> data.entries().stream().noneMatch(name -> name.endsWith("." + suffix))
-                            ? Verdict.holds(dataDirectory + " holds " + data.entries())
-                            : Verdict.not(dataDirectory + " still holds " + data.entries()));
+                            ? Verdict.holds("nothing in " + dataDirectory + " is set aside by this run")
+                            : Verdict.not(dataDirectory + " still holds " + String.join(", ", data.entries())));
         }
     }
 
@@ -129,7 +129,7 @@ public sealed interface HostCheck extends Check {
                     seen,
                     host,
                     unit -> files(unit).contains(new HostView.DropIn(path, sha256))
-                            ? Verdict.holds(path + " is on disk, sha256 " + sha256.substring(0, 12))
+                            ? Verdict.holds(path + " is on disk as planned")
                             : Verdict.not(path + " is not on disk as planned"));
         }
     }
@@ -182,8 +182,8 @@ public sealed interface HostCheck extends Check {
                                 && found.arguments().equals(arguments)
                                 && found.loadedDropIns().equals(loadedDropIns)
                                 && settingsOf(found).equals(fileSettings)
-                        ? Verdict.holds("systemd computed the settings as planned")
-                        : Verdict.not("systemd computed something else: " + difference(found));
+                        ? Verdict.holds("the settings are as planned")
+                        : Verdict.not("the settings are not as planned: " + difference(found));
             });
         }
 
@@ -206,18 +206,17 @@ public sealed interface HostCheck extends Check {
                 return "drop-ins " + found.loadedDropIns() + " instead of " + loadedDropIns;
             }
             if (!found.arguments().equals(arguments)) {
-                return "ExecStart has " + found.arguments().size() + " words that are not the planned "
-                        + arguments.size();
+                return "ExecStart differs";
             }
             if (!settingsOf(found).equals(fileSettings)) {
-                return "the configuration file says something else";
+                return "the configuration file differs";
             }
             var keys = new TreeSet<>(environment.keySet());
             keys.addAll(found.environment().keySet());
             keys.removeIf(key ->
                     Objects.equals(environment.get(key), found.environment().get(key)));
             var key = keys.getFirst();
-            return key + " is not as planned";
+            return key + " differs";
         }
     }
 
@@ -235,7 +234,7 @@ public sealed interface HostCheck extends Check {
                     seen,
                     picture -> picture.withPeerUrl(peerUrl)
                             .map(member -> Looking.atData(seen, host, data -> rejoins(seen, data, member)))
-                            .orElse(Verdict.never("no member at " + peerUrl + " is in the list")));
+                            .orElse(Verdict.never("no member has the peer URL " + peerUrl)));
         }
 
         private Verdict rejoins(ClusterState seen, HostView.DataDirectory data, Member member) {
@@ -249,8 +248,8 @@ public sealed interface HostCheck extends Check {
             }
             return switch (settings.on(seen)) {
                 case Verdict.Holds _ ->
-                    Verdict.holds("the next start rejoins as " + member.id() + " from the log in " + data.path()
-                            + "; no drop-in of ours is left");
+                    Verdict.holds("after a restart, etcd will rejoin with the data in " + data.path()
+                            + "; no temporary drop-in is left");
                 case Verdict.Not not -> not;
             };
         }
@@ -306,7 +305,7 @@ public sealed interface HostCheck extends Check {
                     host,
                     data -> data.entries().contains(name)
                             ? Verdict.holds(dataDirectory + " holds " + name)
-                            : Verdict.not(dataDirectory + " holds " + data.entries()));
+                            : Verdict.not(dataDirectory + " has no " + name));
         }
     }
 
@@ -314,7 +313,7 @@ public sealed interface HostCheck extends Check {
     record Runs(Address host, String unit) implements HostCheck {
         @Override
         public String words() {
-            return "a process of " + unit + " runs on " + host;
+            return unit + " is running on " + host;
         }
 
         @Override

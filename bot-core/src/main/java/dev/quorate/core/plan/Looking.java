@@ -4,7 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Helpers that apply a check to the health, a unit or a data directory, or explain why the look lacks that part.
 final class Looking {
@@ -17,6 +20,21 @@ final class Looking {
                 Verdict.not("no endpoint can read from a quorum (" + String.join("; ", findings) + ")");
             case ClusterHealth.Blind(var reasons) -> Verdict.not(String.join(" ", reasons));
         };
+    }
+
+    /// People know a member by its host.
+    static String name(ClusterHealth.Clear health, MemberId id) {
+        return health.member(id).map(Member::where).orElse("member " + id);
+    }
+
+    static String leader(ClusterHealth.Clear health) {
+        return health.leader().isNobody() ? "there is no leader" : "the leader is " + name(health, health.leader());
+    }
+
+    static String members(ClusterHealth.Clear health) {
+        return health.members().stream()
+                .map(member -> member.where() + (member.learner() ? " (learner)" : ""))
+                .collect(Collectors.joining(", "));
     }
 
     /// Removes the final period, because the enclosing sentence adds its own.
@@ -38,9 +56,9 @@ final class Looking {
     private static String unseen(ClusterState seen, Address host) {
         return seen.host(host)
                 .map(view -> switch (view) {
-                    case HostView.Unreached unreached -> host + " cannot be looked at: " + unreached.why();
-                    case HostView.Reached reached -> "no unit of etcd is seen on " + reached.address();
+                    case HostView.Unreached unreached -> "I cannot inspect " + host + ": " + unreached.why();
+                    case HostView.Reached reached -> "I find no etcd unit on " + reached.address();
                 })
-                .orElse(host + " was not looked at");
+                .orElse("I did not inspect " + host);
     }
 }

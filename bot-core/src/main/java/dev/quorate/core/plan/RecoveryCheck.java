@@ -25,7 +25,7 @@ public sealed interface RecoveryCheck extends Check {
 
         @Override
         public String words() {
-            return "member " + member + " is still down and holds data that " + others + " lack";
+            return host + " is still down and holds data that the others lack";
         }
 
         @Override
@@ -59,8 +59,7 @@ public sealed interface RecoveryCheck extends Check {
             return switch (copies.standing(host)) {
                 case Copies.Further _, Copies.Apart _ -> Verdict.holds(copies.words(host));
                 case Copies.Covered _, Copies.Ruined _, Copies.Unsure _ ->
-                    Verdict.never(
-                            host + " is no longer seen to hold data that the cluster lacks: " + copies.words(host));
+                    Verdict.never(host + " no longer shows data that the cluster lacks: " + copies.words(host));
                 case Copies.Unread _ -> unread(host);
             };
         }
@@ -98,7 +97,7 @@ public sealed interface RecoveryCheck extends Check {
         }
 
         private static Verdict unread(Address host) {
-            return Verdict.not("how far the data on " + host + " goes cannot be read now");
+            return Verdict.not("I cannot read the revision of the data on " + host + " right now");
         }
     }
 
@@ -106,21 +105,21 @@ public sealed interface RecoveryCheck extends Check {
     record MayServe(MemberId member, Address host) implements RecoveryCheck {
         @Override
         public String words() {
-            return "member " + member + " answers, or runs on " + host + " where I cannot ask it";
+            return "etcd on " + host + " is up";
         }
 
         @Override
         public Verdict on(ClusterState seen) {
             if (seen.answeringAs(member).isPresent()) {
-                return Verdict.holds("member " + member + " answers");
+                return Verdict.holds(host + " answers");
             }
             return Looking.atUnit(
                     seen,
                     host,
                     unit -> unit.running() && unit.activeState().equals("active") && isHidden(seen)
-                            ? Verdict.holds(unit.name() + " is active, though its member does not answer me")
-                            : Verdict.not("member " + member + " does not answer yet; " + unit.name() + " is "
-                                    + unit.activeState() + " (" + unit.subState() + ")"));
+                            ? Verdict.holds(unit.name() + " is active, but etcd does not answer me")
+                            : Verdict.not(host + " does not answer yet; " + unit.name() + " is " + unit.activeState()
+                                    + " (" + unit.subState() + ")"));
         }
 
         private boolean isHidden(ClusterState seen) {
@@ -168,7 +167,7 @@ public sealed interface RecoveryCheck extends Check {
             return Looking.clearly(seen, health -> {
                 var old = (isFull ? health.disarmed(Alarm.Kind.NOSPACE) : health).alarms();
                 if (!old.isEmpty()) {
-                    return Verdict.not("the alarm " + old.getFirst().kind() + " is raised");
+                    return Verdict.not("the " + old.getFirst().kind() + " alarm is raised");
                 }
                 return Verdict.holds(
                         health.alarms().isEmpty()
@@ -182,7 +181,7 @@ public sealed interface RecoveryCheck extends Check {
     record AllBack(int voters) implements RecoveryCheck {
         @Override
         public String words() {
-            return "all " + voters + " voters are healthy, none else is listed, and no alarm but NOSPACE is raised";
+            return "all " + voters + " members are healthy voters, with no alarm except NOSPACE";
         }
 
         @Override

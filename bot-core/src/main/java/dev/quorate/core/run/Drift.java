@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.MemberFact;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Effects.Fact;
@@ -12,6 +13,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -167,12 +169,12 @@ public final class Drift {
     /// Whether a learner that existed before this plan was promoted by it and is otherwise unchanged.
     private static boolean isPromoted(Plan plan, int begun, Fingerprint.Difference difference) {
         return difference.kind().equals("member")
-                && difference.was().endsWith(" learner")
-                && difference.is().equals(difference.was().replace(" learner", " voter"))
-                && explained(plan, begun)
-                        .anyMatch(fact -> fact instanceof Fact.Promotion(var url)
-                                && (difference.was().contains(url + "]")
-                                        || difference.was().contains(url + ",")));
+                && MemberFact.parse(difference.was())
+                        .filter(was -> was.learner()
+                                && MemberFact.parse(difference.is()).equals(Optional.of(was.promoted())))
+                        .filter(was -> explained(plan, begun)
+                                .anyMatch(fact -> fact instanceof Fact.Promotion(var url) && was.isAt(url)))
+                        .isPresent();
     }
 
     private static boolean isLost(Fingerprint look) {
@@ -246,13 +248,12 @@ public final class Drift {
         return effects(plan, begun).flatMap(effects -> effects.explains().stream());
     }
 
-    /// A fact `member/ID -> [URLS] ROLE` tells who is at a peer URL.
+    /// Returns the hex ids of the members at a peer URL.
     private static Set<String> at(Url url, Fingerprint look) {
-        return look.facts().entrySet().stream()
-                .filter(fact -> fact.getKey().startsWith("member/"))
-                .filter(fact ->
-                        fact.getValue().contains(url + "]") || fact.getValue().contains(url + ","))
-                .map(fact -> fact.getKey().substring("member/".length()))
+        return look.facts().keySet().stream()
+                .filter(key -> key.startsWith("member/"))
+                .map(key -> key.substring("member/".length()))
+                .filter(id -> look.member(id).filter(member -> member.isAt(url)).isPresent())
                 .collect(Collectors.toSet());
     }
 

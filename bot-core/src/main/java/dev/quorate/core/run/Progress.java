@@ -119,7 +119,14 @@ public record Progress(
 
     /// Returns the state as people read it.
     public String word() {
+        if (state == RunState.FAILED && mark.isBack()) {
+            return "aborted";
+        }
         return state == RunState.DENIED && Vote.denial(votes).isEmpty() ? "withdrawn" : state.word();
+    }
+
+    public String lastInOneLine() {
+        return last.replace('\n', ' ');
     }
 
     public int steps() {

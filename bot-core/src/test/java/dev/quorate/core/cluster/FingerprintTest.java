@@ -203,13 +203,11 @@ class FingerprintTest {
     @Test
     void a_difference_says_what_was_and_what_is() {
         assertThat(differences(scene -> scene.silent(3)))
-                .extracting(Fingerprint.Difference::words)
                 .contains(
-                        "health/" + Scene.id(3) + " was healthy, is down",
-                        "version/" + Scene.id(3) + " is gone, it was 3.4.23");
+                        new Fingerprint.Difference("health/" + Scene.id(3), "healthy", "down"),
+                        new Fingerprint.Difference("version/" + Scene.id(3), "3.4.23", ""));
         assertThat(differences(scene -> scene.alarm(Scene.id(1), Alarm.Kind.CORRUPT)))
-                .extracting(Fingerprint.Difference::words)
-                .containsExactly("alarm/" + Scene.id(1) + "/CORRUPT appeared: raised");
+                .containsExactly(new Fingerprint.Difference("alarm/" + Scene.id(1) + "/CORRUPT", "", "raised"));
     }
 
     @Test

@@ -108,7 +108,7 @@ public final class Samples {
                 new ClusterCheck.StillDown(DEAD),
                 new Action.RemoveMember(DEAD),
                 new ClusterCheck.Absent(DEAD),
-                new Undo.Impossible("a removed id can never return"),
+                new Undo.Impossible("a removed member can only rejoin as a new one"),
                 30);
     }
 

@@ -234,19 +234,19 @@ public final class Scenes {
 
     public static Step remove(MemberId member) {
         return new Step(
-                "Remove member " + member + " at 10.0.1.2",
+                "Remove member 10.0.1.2",
                 Risk.DESTRUCTIVE,
                 member.hex(),
                 new ClusterCheck.StillDown(member),
                 new Action.RemoveMember(member),
                 new ClusterCheck.Absent(member),
-                new Undo.Impossible("a removed id can never return"),
+                new Undo.Impossible("a removed member can only rejoin as a new one"),
                 60);
     }
 
     public static Step setAside(Address host) {
         return changing(
-                "Set the data in /var/lib/etcd2 aside on " + host,
+                "Move the data in /var/lib/etcd2 aside on " + host,
                 host.value(),
                 new Action.SetAside(host, "/var/lib/etcd2", "quorate-20261122T021140Z"),
                 new HostCheck.NoData(host, "/var/lib/etcd2"),
@@ -266,7 +266,7 @@ public final class Scenes {
 
     public static Step dropIn(Address host) {
         return changing(
-                "Write drop-in zz-quorate-20261122T021140Z.conf on " + host,
+                "Write a temporary drop-in on " + host,
                 host.value(),
                 new Action.WriteDropIn(host, UNIT, DROP_IN, CONTENT),
                 new HostCheck.DropInOnDisk(host, DROP_IN, Fingerprint.sha256(CONTENT)),
@@ -276,7 +276,7 @@ public final class Scenes {
 
     public static Step unmask(Address host) {
         return changing(
-                "Unmask etcd2.service on " + host + ", compare its settings",
+                "Unmask etcd2.service on " + host + " and check its settings",
                 host.value(),
                 new Action.UnmaskAndReload(host, UNIT),
                 new HostCheck.Unmasked(host, UNIT),
@@ -286,7 +286,7 @@ public final class Scenes {
 
     public static Step start(int host) {
         return changing(
-                "Start etcd2.service on " + host(host) + " and watch its journal",
+                "Start etcd2.service on " + host(host) + " as a new member",
                 host(host).value(),
                 new Action.Start(host(host), UNIT, url(host, 2380)),
                 new ClusterCheck.Answers(host(host), UNIT, url(host, 2380)),
@@ -369,7 +369,7 @@ public final class Scenes {
 
     public static Step restarts(Address host) {
         return looking(
-                "Verify what the next restart on " + host + " would do",
+                "Verify that " + host + " will rejoin after a restart",
                 host.value(),
                 new Action.Look(),
                 new HostCheck.Enabled(host, UNIT, true),

@@ -25,12 +25,12 @@ class CardTextTest {
             cluster prod-eu (181c969f82c4656), etcd 3.4.23, state STATE---
              1 Save a snapshot                                            3/2/2            undo: nothing to undo
              2 Stop and mask etcd2.service                                3/2/2            undo: unmask and start
-             3 Remove member a1b2c3d4e5f60002                             3/2/2 -> 2/2/2   undo: none, a removed id can never return   POINT OF NO RETURN
+             3 Remove member a1b2c3d4e5f60002                             3/2/2 -> 2/2/2   undo: none, a removed member can only rejoin as a new one   POINT OF NO RETURN
              4 Set the data aside                                         2/2/2            undo: rename back
              5 Add a learner                                              2/2/2            undo: remove it again
              6 Write the drop-in                                          2/2/2            undo: delete it
              7 Wait until the learner has caught up                       2/2/2            undo: nothing to undo
-            ! while steps 1 to 7 run, losing 10.0.1.1 or 10.0.1.3 loses the cluster
+            ! during steps 1 to 7, losing 10.0.1.1 or 10.0.1.3 loses the cluster
             ! it is down: connection refused
             asked by alice because its disk died - needs 1 of etcd-oncall, not alice - expires 02:26:42 UTC
             approved by bob at 02:11:42 UTC because go

@@ -80,7 +80,7 @@ class EventNoticesTest {
         assertThat(lines)
                 .containsExactly(
                         "bob approved DIGEST",
-                        "running: approved by bob, looking before step 1",
+                        "running: approved by bob.",
                         "... step 1 of 7: Save a snapshot",
                         "ok  step 1 of 7: proven (3 endpoints and 3 hosts in 40 ms)",
                         "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: 10.0.1.2, leader 10.0.1.1",
@@ -98,7 +98,7 @@ class EventNoticesTest {
         assertThat(told(SampleRuns.entries("permitted intended:1 stop"), 4)
                         .getFirst()
                         .text())
-                .isEqualTo("bob asked to stop: the snapshot is broken off");
+                .isEqualTo("bob asked to stop: I cancel the snapshot");
         assertThat(told(SampleRuns.entries("permitted did:1 intended:2 stop"), 7)
                         .getFirst()
                         .text())
@@ -110,8 +110,8 @@ class EventNoticesTest {
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1"))).isEqualTo("Nothing has been changed.");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 did:3")))
                 .isEqualTo("Steps 1 to 3 of 7 are done; after the last step: 2 of 3 voters healthy, one more failure"
-                        + " loses the cluster. Step 3 has no way back: a removed id can never return. Next would"
-                        + " be step 4: Set the data aside.");
+                        + " stops the cluster. Step 3 cannot be undone: a removed member can only rejoin as a new"
+                        + " one. Next is step 4: Set the data aside.");
     }
 
     /// An abort may have a cost, so the bot reports that before somebody orders one.
@@ -120,10 +120,9 @@ class EventNoticesTest {
         assertThat(HaltedRunText.ofAbort(SampleRuns.progress("permitted did:1")))
                 .isEmpty();
         assertThat(HaltedRunText.ofAbort(SampleRuns.progress("permitted did:1 did:2 intended:3 failed:3")))
-                .isEqualTo(" `abort` begins with step 2: unmask and start. That undoes \"Stop and mask etcd2.service\","
-                        + " and it goes on backwards.");
+                .isEqualTo(" `abort` will start etcd on 10.0.1.2 again.");
         assertThat(HaltedRunText.ofAbort(SampleRuns.progress("permitted did:1 did:2 did:3")))
-                .isEqualTo(" `abort` ends it here.");
+                .isEqualTo(" `abort` ends the run and undoes nothing.");
         assertThat(HaltedRunText.ofFirstAbort(SampleRuns.progress("permitted did:1 did:2 stop stopped abort")))
                 .isEmpty();
     }
@@ -133,27 +132,26 @@ class EventNoticesTest {
         var back = "permitted did:1 did:2 did:3 did:4 did:5 stop stopped abort did:-5 intended:-4 failed:-4";
         assertThat(HaltedRunText.of(SampleRuns.progress(back)))
                 .startsWith("Steps 1 to 4 of 7 are done; after the last step: 2 of 3 voters healthy, one more failure"
-                        + " loses the cluster.")
-                .endsWith(" Next would be undo of step 4: Set the data aside.");
+                        + " stops the cluster.")
+                .endsWith(" Next is undo of step 4: Set the data aside.");
         assertThat(EventNotices.line(SampleRuns.progress(back))).contains(", undo of step 4 of 7: refused");
         assertThat(HaltedRunText.of(SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
                 .isEqualTo("None of the 7 steps is done; after the last step: 2 of 3 voters healthy, one more failure"
-                        + " loses the cluster.");
+                        + " stops the cluster.");
         assertThat(HaltedRunText.of(SampleRuns.progress(
                         "permitted did:1 did:2 stop stopped abort intended:-2 failed:-2 needsperson" + " abort")))
-                .startsWith("Step 1 of 7 is done. Not taken back: steps 2 (Stop and mask etcd2.service).");
+                .startsWith("Step 1 of 7 is done. Not undone: step 2 (Stop and mask etcd2.service).");
     }
 
     @Test
     void what_an_abort_leaves_is_said_in_whole_sentences() {
         assertThat(HaltedRunText.afterAbort(
                         SampleRuns.progress("permitted did:1 did:2 stop stopped abort did:-2 did:-1")))
-                .isEqualTo("Given up; everything that was changed has been taken back.");
+                .isEqualTo("All changes were undone.");
         assertThat(HaltedRunText.afterAbort(
                         SampleRuns.progress("permitted did:1 did:2 did:3 did:4 stop stopped abort did:-4")))
-                .isEqualTo("Given up. Taken back after step 3: all that could be. Not taken back: steps 2 (Stop"
-                        + " and mask etcd2.service), 3 (Remove member " + Scene.id(2)
-                        + "). Step 3 has no way back: a removed id"
-                        + " can never return. Look at `health` and `members` before anything else.");
+                .isEqualTo("Not undone: step 2 (Stop and mask etcd2.service), step 3 (Remove member " + Scene.id(2)
+                        + "). Step 3 cannot be undone: a removed member can only rejoin as a new one. The"
+                        + " other steps were undone.");
     }
 }

@@ -145,6 +145,6 @@ class CanonicalTest {
         assertThat(forecast.first()).hasToString("3/2/2");
         assertThat(forecast.worst().during().failureTolerance()).isZero();
         assertThat(forecast.last()).hasToString("2/2/2");
-        assertThat(forecast.window()).contains("while steps 1 to 7 run, losing 10.0.1.1 or 10.0.1.3 loses the cluster");
+        assertThat(forecast.window()).contains("during steps 1 to 7, losing 10.0.1.1 or 10.0.1.3 stops the cluster");
     }
 }

@@ -70,7 +70,7 @@ public final class Plans {
                         new Action.Fence(HOST, UNIT),
                         new HostCheck.Fenced(HOST, UNIT),
                         new Undo.By(
-                                "unmask and start",
+                                "start etcd on 10.0.1.2 again",
                                 List.of(new Action.UnmaskAndStart(HOST, UNIT)),
                                 new HostCheck.Unmasked(HOST, UNIT))),
                 step(
@@ -78,7 +78,7 @@ public final class Plans {
                         Risk.DESTRUCTIVE,
                         new Action.RemoveMember(Scene.id(2)),
                         new ClusterCheck.Absent(Scene.id(2)),
-                        new Undo.Impossible("a removed id can never return")),
+                        new Undo.Impossible("a removed member can only rejoin as a new one")),
                 step(
                         "Set the data aside",
                         Risk.CHANGING,

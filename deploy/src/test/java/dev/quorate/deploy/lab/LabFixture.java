@@ -95,10 +95,10 @@ final class LabFixture implements AutoCloseable {
         System.out.printf("%s: %s: %s%n", kind, ask, figures(ended));
     }
 
-    /// Returns each step's duration from the closing summary.
+    /// Returns the line of the closing summary that has the duration.
     private static String figures(Ended ended) {
         var summary = ended.json("run").toList().getLast().path("text").asText();
-        return summary.substring(Math.max(0, summary.indexOf("Approval to here")));
+        return summary.lines().findFirst().orElse("");
     }
 
     private String asked(String ask) throws InterruptedException {

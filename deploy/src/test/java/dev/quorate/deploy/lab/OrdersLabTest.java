@@ -54,7 +54,7 @@ final class OrdersLabTest {
             var aborted = bot.says("carol", "abort");
             assertThat(aborted.code()).as("%s", aborted).isEqualTo(1);
             assertThat(aborted.json("run").toList().getLast().path("text").asText())
-                    .contains("everything that was changed has been taken back");
+                    .contains("All changes were undone");
         }
         // Its unit had been stopped before anybody asked, and is again as it was.
         Lab.heal();

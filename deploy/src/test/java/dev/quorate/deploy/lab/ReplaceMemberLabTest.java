@@ -59,7 +59,7 @@ final class ReplaceMemberLabTest {
             Lab.killSecond();
             anyOfItsNamesLeadsToTheSamePlan(bot);
             var asked = bot.says("alice", "replace member node2 because it was killed", "--no-wait");
-            assertThat(asked.only("plan").path("remarks").toString()).contains("its log on 10.0.1.2 is intact");
+            assertThat(asked.only("plan").path("remarks").toString()).contains("The log on 10.0.1.2 is intact");
             var ended =
                     bot.says("bob", "approve " + asked.only("plan").path("plan").asText());
             assertThat(ended.code()).as("%s", ended).isZero();
@@ -99,7 +99,7 @@ final class ReplaceMemberLabTest {
             assertThat(record.events(RunEvent.Closed.class).map(RunEvent.Closed::summary))
                     .singleElement()
                     .asString()
-                    .contains(old, Etcd.idOf(2));
+                    .contains("replace member 10.0.1.2", "3 voters, 3 healthy");
         }
     }
 

@@ -115,7 +115,7 @@ final class RecordedRun {
                 new Check.Anything(),
                 new Action.RemoveMember(MEMBER),
                 new ClusterCheck.Absent(MEMBER),
-                new Undo.Impossible("a removed id can never return"),
+                new Undo.Impossible("a removed member can only rejoin as a new one"),
                 30);
     }
 
@@ -159,7 +159,7 @@ final class RecordedRun {
         pen.write(10_450, new RunEvent.Deferred(Mark.forward(2), "unhealthy cluster", Duration.ofSeconds(5)));
         pen.write(15_500, new RunEvent.Intended(Mark.forward(2)));
         pen.write(18_500, new RunEvent.Unknown(Mark.forward(2), "no answer within 3 s"));
-        pen.write(19_700, verified(2, "the list has 2 members, 1609b5a3a078c227 is not one", 19_650));
+        pen.write(19_700, verified(2, "member removed; 2 left", 19_650));
         pen.write(19_800, new RunEvent.Closed(RunState.DONE, "2 of 2 steps are proven."));
     }
 

@@ -49,8 +49,8 @@ final class IncidentLogTest {
 
         assertThat(card(plan, "Stopped before step 7"))
                 .contains(
-                        "2 of 2 voters healthy, one more failure loses the cluster",
-                        "Write drop-in",
+                        "2 of 2 voters healthy, one more failure stops the cluster",
+                        "Write a temporary drop-in",
                         "Steps 1 to 3 stay")
                 .doesNotContain("planned there", "Warning", "is down");
         assertThat(message("Stopped:")).contains("<@" + SlackPeople.ALICE.id() + ">");
@@ -63,7 +63,7 @@ final class IncidentLogTest {
                         "3. [done] Remove member", "10. [not run] Promote the learner on 10.0.1.2 to voter (changing)")
                 .doesNotContain("1 may fail", "undo:");
         assertThat(message("Left to do").lines().findFirst().orElseThrow())
-                .contains("Failed: ", "Left to do: 10.0.1.2 is no member now", "add member");
+                .contains("Failed: ", "Left to do: 10.0.1.2 is no longer a member", "add member");
 
         bob.forges(ROOM, plan.card(), "stop", plan.digest());
 
@@ -123,7 +123,7 @@ final class IncidentLogTest {
         List.of("status", "brief " + plan.brief(), "recheck " + plan.brief(), "health on beta", "members on beta")
                 .forEach(question -> bob.mentions(ROOM, question));
 
-        assertThat(Stream.of("  asked by", "next: ", "still fits").map(this::raw))
+        assertThat(Stream.of("  asked by", "next: ", "still matches").map(this::raw))
                 .allSatisfy(answer -> assertThat(answer).contains(expires));
         assertThat(Stream.of("is degraded", "members of beta").map(this::raw))
                 .allSatisfy(answer -> assertThat(answer).contains("\"type\":\"date\""));

@@ -25,7 +25,7 @@ final class Growth {
         steps.add(now.verifyHealth(voters));
         steps.addAll(joining.tidy());
         var all = new ArrayList<>(remarks);
-        now.forecast(steps).warning().ifPresent(warning -> all.add(warning + ": add another one"));
+        now.forecast(steps).warning().ifPresent(warning -> all.add(warning + " Add one more afterwards."));
         all.addAll(HostWarnings.of(now.seen()));
         return now.plan(title, List.of(joining.place().focus()), all, steps);
     }
@@ -35,7 +35,7 @@ final class Growth {
         var lasting = joining.place().unit().memberName();
         return lasting.equals(name)
                 ? List.of()
-                : List.of("it joins as " + name + "; from its next restart on it calls itself " + lasting
-                        + ", as its settings say");
+                : List.of("The member joins as " + name + ". After its next restart it is called " + lasting
+                        + ", as its own settings say.");
     }
 }

@@ -48,8 +48,8 @@ public final class PromoteProxy implements Runbook {
                         .orElseGet(() -> Growth.plan(
                                 now,
                                 "promote proxy " + address + " in " + now.ask().cluster(),
-                                List.of("clients that use the proxy at " + address
-                                        + " get no answer from it between its stop and its start"),
+                                List.of("Clients of the proxy at " + address
+                                        + " get no answer until it has started as a member."),
                                 joining)));
     }
 }

@@ -95,7 +95,7 @@ record JointStart(Ask ask, LostCluster cluster) {
         var check = new DataCheck.NotOverruled(
                 furthest.place().address(),
                 lacking.stream().map(one -> one.place().address()).toList());
-        steps.add(VerifySteps.that(ask, "Compare the logs, now that nobody writes", check, 120));
+        steps.add(VerifySteps.that(ask, "Compare the logs of the stopped members", check, 120));
         running.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.DISASTER)
                 .forGood()));
         return steps;
@@ -138,19 +138,18 @@ record JointStart(Ask ask, LostCluster cluster) {
     private List<String> remarks(List<Survivor> survivors) {
         var remarks = new ArrayList<String>();
         remarks.add(survivors.size() + " of " + cluster.arithmetic().seats().size()
-                + " members have their data and can be started: that loses nothing, so nobody is made a cluster of"
-                + " one");
-        survivors.forEach(one -> remarks.add(one.line()));
+                + " members have their data and are started together. That loses nothing.");
+        survivors.forEach(one -> remarks.add(one.line() + "."));
         startedLast(survivors)
-                .forEach(one -> remarks.add(
-                        one.place().address() + " starts last, and only if the others have all that it holds"));
+                .forEach(one ->
+                        remarks.add(one.place().address() + " starts last, and only if the others have all its data."));
         remarks.addAll(cluster.furtherThan(survivors));
         remarks.addAll(new StoredAlarms(ask, survivors).remarks());
         cluster.memberHosts().stream()
                 .filter(address -> survivors.stream()
                         .noneMatch(one -> one.place().address().equals(address)))
-                .forEach(address -> remarks.add(address + " stays as it is: when the others have a quorum, ask `"
-                        + (isReached(address) ? "replace" : "remove") + " member " + address + "`"));
+                .forEach(address -> remarks.add(address + " is left as it is. When the others have a quorum, ask `"
+                        + (isReached(address) ? "replace" : "remove") + " member " + address + "`."));
         if (cluster.generation() == Generation.V2) {
             remarks.add(SecondGeneration.ofStoppedHosts(version(survivors)));
         }

@@ -41,7 +41,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 copied(),
                 new Action.CommitLog(at(), place().data()),
                 new DataCheck.LogCommitted(at()),
-                putCopyBack("put the copy back"),
+                putCopyBack("restore the backup on " + at()),
                 120);
     }
 
@@ -55,7 +55,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 new ClusterCheck.NoneAnswers(),
                 new Action.StartAlone(at(), unit(), url),
                 new RecoveryCheck.MayServe(member(), at()),
-                putCopyBack("only if it never came up: stop it, put the copy back"),
+                putCopyBack("stop etcd on " + at() + " and restore its backup, unless etcd came up"),
                 120));
         steps.add(new Step(
                 "Verify that " + at() + " is the only member",
@@ -74,7 +74,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
         }
         steps.addAll(withoutOverride());
         steps.add(new Step(
-                "Make sure that its peer URL is " + url,
+                "Set the peer URL of " + at() + " to " + url,
                 Risk.CHANGING,
                 member().hex(),
                 alone(),
@@ -92,7 +92,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 pod
                         ? PodSteps.restart(place(), forced, cluster.peerUrl(place()), alone(), Risk.DISASTER)
                         : HostSteps.asBefore(place(), forced, alone(), Risk.CHANGING));
-        steps.add(steps.removeLast().sealing("what was written since the lone start is not in the copy"));
+        steps.add(steps.removeLast().sealing("the backup lacks the writes made since " + at() + " started alone"));
         if (!isOld() && !pod) {
             steps.addAll(HostSteps.restartWithCurrentSettings(place(), alone()));
         }
@@ -117,7 +117,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
         forced.companion().ifPresent(file -> actions.add(new Action.RemoveSettings(at(), file.path())));
         actions.add(new Action.UnmaskAndStart(at(), unit()));
         return new Undo.By(
-                "keep its data, restart it alone without force-new-cluster",
+                "restart " + at() + " alone with all its data, without force-new-cluster",
                 actions,
                 new RecoveryCheck.StartedWith(HostCheck.Computed.asIs(at(), place().unit())));
     }

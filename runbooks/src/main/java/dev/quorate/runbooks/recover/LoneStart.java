@@ -36,7 +36,7 @@ import java.util.Optional;
 /// The plan in which one survivor starts alone with force-new-cluster. The setting is removed right afterwards, and
 /// the others rejoin one after the other, as learners first.
 record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chosen) {
-    private static final String COMPARE_ALL = "Compare all logs, now that nobody writes";
+    private static final String COMPARE_ALL = "Verify that no other host has newer data";
 
     Planned plan() {
         return new LoneLearner(ask, cluster, refusals, chosen)
@@ -125,8 +125,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
             steps.add(
                     voters > joining.size()
                             ? compared
-                            : compared.sealing(
-                                    "members that have joined stay, so that the data is not on one host alone"));
+                            : compared.sealing("removing a member now would leave fewer copies of the data"));
         }
         return new Plan(
                 "recover cluster " + ask.cluster() + " from " + at(),
@@ -225,10 +224,11 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     private List<String> remarks(List<Step> steps) {
         var remarks = new ArrayList<String>();
-        remarks.add("survivors, the one with the most data first: "
+
+        remarks.add("Writes that never reached " + at() + " will be lost. " + discarded());
+        remarks.add("Survivors, most data first: "
                 + String.join(
-                        "; ", cluster.survivors().stream().map(Survivor::line).toList()));
-        remarks.add("what only the others had is lost; " + discarded());
+                        "; ", cluster.survivors().stream().map(Survivor::line).toList()) + ".");
         remarks.addAll(cluster.furtherThan(List.of(chosen)));
         remarks.addAll(new StoredAlarms(ask, List.of(chosen)).remarks());
         jointStartWarning().ifPresent(remarks::add);
@@ -236,22 +236,21 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         StaleMajority.by(ask, cluster).map(StaleMajority::remark).ifPresent(remarks::add);
         cluster.unreached()
                 .forEach(host -> remarks.add(
-                        host.address() + " was said to be lost: it must never start with its old data again"));
+                        "You named " + host.address() + " as lost. It must never start with its old data again."));
         partitionWarning().ifPresent(remarks::add);
-        cluster.bare().forEach(address -> remarks.add("nothing on " + address + " owns etcd: it does not come back"));
+        cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit, so it does not come back."));
         Forecast.of(cluster.arithmetic(), steps)
                 .warning()
-                .ifPresent(warning -> remarks.add(warning + ": add another one"));
+                .ifPresent(warning -> remarks.add(warning + " Add one more afterwards."));
         if (isOld()) {
             remarks.add(SecondGeneration.ofHosts(version()));
             remarks.add(SecondGeneration.ofProxies());
         }
         if (!version().hasLearners() && !others().isEmpty()) {
-            remarks.add("from the add of the second voter until it has started nothing can be written: etcd "
-                    + version() + " has no learners and counts it in the quorum at once; everything on its host is"
-                    + " ready before, and its start comes right after the add");
+            remarks.add("Writes pause between adding the second voter and its start, because etcd " + version()
+                    + " has no learners. I prepare its host first, so the start follows at once.");
         }
-        remarks.add("clients that keep a watch cache (kube-apiserver is one) must be restarted afterwards");
+        remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
         remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
@@ -268,15 +267,16 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         }
         return Optional.of(
                 2 * lost.size() > cluster.arithmetic().seats().size()
-                        ? "WARNING: if " + hosts
-                                + " run behind a broken network, they are the majority and still serve: this"
-                                + " ends them, with all that was written there since"
+                        ? "WARNING: If " + hosts
+                                + " are only cut off by the network, they are the majority and still serve. This plan"
+                                + " throws them out, and discards all writes made there since."
                         : lost.size() == 1
-                                ? "if " + hosts
-                                        + " only runs behind a broken network, this ends it, with what only it has"
-                                : "if " + hosts
-                                        + " only run behind a broken network, this ends them, with what only they"
-                                        + " have");
+                                ? "If " + hosts
+                                        + " is only cut off by the network, this plan throws it out, and discards"
+                                        + " writes that only it has."
+                                : "If " + hosts
+                                        + " are only cut off by the network, this plan throws them out, and discards"
+                                        + " writes that only they have.");
     }
 
     /// Warns that hosts that have left may still be counted. This plan would then discard data that a joint start
@@ -284,9 +284,10 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     private Optional<String> jointStartWarning() {
         var whole = cluster.survivors().stream().filter(one -> !one.crashes()).count();
         return whole > 1 && cluster.voters().isEmpty() && !cluster.isOutvoted(cluster.survivors())
-                ? Optional.of("WARNING: " + whole + " hosts have their data whole; if no more than " + (2 * whole - 1)
-                        + " members voted, take the hosts that have left out of `endpoints` and ask again: then these"
-                        + " are started together, and nothing is lost")
+                ? Optional.of(
+                        "WARNING: " + whole + " hosts have intact data. If the cluster had at most " + (2 * whole - 1)
+                                + " voters, remove former members from `endpoints` and ask again. Then I start these"
+                                + " hosts together, and nothing is lost.")
                 : Optional.empty();
     }
 
@@ -299,19 +300,19 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .map(installed -> "WARNING: etcd " + installed + " " + VersionEffect.LONE_START_PANICS.effect() + " ("
                         + VersionEffect.LONE_START_PANICS.source() + "): "
                         + VersionEffect.LONE_START_PANICS.remedy() + " on " + at()
-                        + " first, or `abort` then and ask `restore cluster`");
+                        + " first. If it panics during the run, say `abort` and ask `restore cluster`.");
     }
 
     private String discarded() {
         if (commitsLog()) {
-            return "all of its own log is kept, also last writes that no client got an answer for";
+            return "All writes on " + at() + " are kept, even unacknowledged ones.";
         }
         return chosen.end()
                 .map(end -> end.uncommitted() == 0
-                        ? "of its own log nothing is discarded"
-                        : "of its own log the end is discarded, " + end.uncommitted()
-                                + (end.uncommitted() == 1 ? " entry" : " entries") + " at most")
-                .orElse("how much of its own log is discarded is not known");
+                        ? "All writes on " + at() + " are kept."
+                        : "Up to " + end.uncommitted() + (end.uncommitted() == 1 ? " entry" : " entries")
+                                + " at the end of its own log will be lost too.")
+                .orElse("I cannot tell how much of the log on " + at() + " is discarded.");
     }
 
     private boolean isOld() {

@@ -86,7 +86,7 @@ public record LostCluster(ClusterState seen) {
         var outdated = holders().stream()
                 .filter(one -> !survivors.contains(one) && !one.isEmpty())
                 .map(one -> one.holds() + " of cluster " + one.log().cluster()
-                        + ", an id from before a restore; that data is not used, and not deleted");
+                        + ", from before a restore. That data is neither used nor deleted.");
         return Stream.concat(outdated, left().stream()).toList();
     }
 
@@ -94,8 +94,9 @@ public record LostCluster(ClusterState seen) {
         return seen.endpoints().stream()
                 .map(view -> view.endpoint().address())
                 .filter(this::hasLeft)
-                .map(address -> address + " has left the cluster (its log is set aside, and no boot starts etcd there)"
-                        + " and stays as it is: take it out of `endpoints`")
+                .map(address -> address
+                        + " has left the cluster: its data is set aside and etcd is disabled. I leave it"
+                        + " alone. Remove it from `endpoints`.")
                 .toList();
     }
 

@@ -135,7 +135,7 @@ public final class RecoverCluster implements Runbook {
                     survivors.isEmpty()
                             ? (cluster.unreached().isEmpty() ? "No host" : "No host that I reach")
                                     + " holds any: ask `restore cluster from SNAPSHOT`."
-                            : "The survivors are, the one with the most data first: "
+                            : "Survivors, most data first: "
                                     + String.join(
                                             "; ",
                                             survivors.stream()

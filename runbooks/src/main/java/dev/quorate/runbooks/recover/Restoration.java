@@ -126,13 +126,13 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     private Stream<String> alarms(List<EtcdHost> places) {
         return snapshot.alarms().stream().map(Alarm::kind).distinct().map(kind -> switch (kind) {
             case NOSPACE ->
-                "the snapshot holds the alarm NOSPACE, and I clear it. If its " + snapshot.bytes()
+                "The snapshot has a NOSPACE alarm, which I disarm. If its " + snapshot.bytes()
                         + " bytes fill the quota of " + StoredAlarms.quota(places)
-                        + ", the alarm stays, and etcd refuses writes until you free space as `health` says";
+                        + ", the alarm stays. Then etcd refuses writes until you free space; `health` says how.";
             case CORRUPT ->
-                "WARNING: the snapshot holds the alarm CORRUPT: the members had different data when it was saved, and"
-                        + " it may be the wrong one. I clear the alarm, and all members get this data";
-            case UNKNOWN -> "the snapshot holds an alarm that I do not know, and I clear it";
+                "WARNING: The snapshot has a CORRUPT alarm. The members had different data when it was saved, so it"
+                        + " may hold the wrong data. I disarm the alarm, and all members get this data.";
+            case UNKNOWN -> "The snapshot has an alarm that I do not know. I disarm it.";
         });
     }
 
@@ -152,7 +152,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     private Step restore(EtcdHost place, HostView.WalIdentity log) {
         var at = place.address();
         return new Step(
-                "Restore it on " + at + " as member " + log.member(),
+                "Restore the snapshot on " + at,
                 Risk.DISASTER,
                 at.value(),
                 new HostCheck.DataEntry(at, place.data(), snapshotName()),
@@ -169,7 +169,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                         bump()),
                 new HostCheck.HoldsLog(at, place.data(), log),
                 new Undo.By(
-                        "set it aside",
+                        "move the restored data on " + at + " aside",
                         List.of(new Action.SetAside(at, place.data(), "restored-" + Stamp.of(cluster.seen()))),
                         new HostCheck.NoData(at, place.data())),
                 1800);
@@ -198,7 +198,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         var steps = new ArrayList<Step>();
         places.subList(0, majority).forEach(place -> steps.addAll(bringUp(place, genesis)));
         steps.add(VerifySteps.that(ask, "Verify that a majority answers", new ClusterCheck.HealthyVoters(majority), 120)
-                .sealing("what is written from now on is not in the snapshot"));
+                .sealing("clients write to the restored cluster from here on"));
         places.subList(majority, places.size())
                 .forEach(place -> bringUp(place, genesis).forEach(step -> steps.add(step.forGood())));
         return steps;
@@ -241,11 +241,11 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 new HostCheck.Runs(at, unit),
                 canBeEnabled(place)
                         ? new Undo.By(
-                                "disable, stop and mask it",
+                                "disable, stop and mask " + unit + " on " + at,
                                 List.of(new Action.Disable(at, unit), new Action.Fence(at, unit)),
                                 new HostCheck.Fenced(at, unit))
                         : new Undo.By(
-                                "stop and mask it",
+                                "stop and mask " + unit + " on " + at,
                                 List.of(new Action.Fence(at, unit)),
                                 new HostCheck.Fenced(at, unit)),
                 60);
@@ -254,10 +254,10 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     private List<String> remarks(List<EtcdHost> places, Genesis genesis) {
         var age = Duration.between(snapshot.at(), cluster.seen().at());
         var remarks = new ArrayList<String>();
-        remarks.add("the snapshot is " + age.toMinutes() + " min old, revision " + snapshot.revision() + ", "
-                + snapshot.bytes() + " bytes: what was written since is lost, and all v2 data");
-        remarks.add("it will be another cluster, " + genesis.clusterId()
-                + ", with new member ids; I will know it by that id, and `cluster-id` can stay as it is");
+        remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
+                + age.toMinutes() + " min old, revision " + snapshot.revision() + ".");
+        remarks.add("The cluster gets new member ids and the new cluster id " + genesis.clusterId()
+                + ". You need not change `cluster-id` in my configuration.");
         remarks.addAll(jump().remarks());
         alarms(places).forEach(remarks::add);
         cluster.survivors().stream()
@@ -268,11 +268,11 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 .filter(place -> !canBeEnabled(place))
                 .forEach(place -> remarks.add("WARNING: " + place.unit().name() + " on " + place.address() + " is "
                         + place.unit().enablement()
-                        + ", so I cannot disable it: do not reboot that host during the run"));
+                        + ", so I cannot disable it. Do not reboot that host during the run."));
         remarks.addAll(new KeptCopies(cluster.seen()).warnings(snapshot.revision()));
         cluster.unreached()
-                .forEach(host -> remarks.add("WARNING: I cannot see what " + host.address()
-                        + " holds; behind a broken network it may still serve, with newer data than the snapshot"));
+                .forEach(host -> remarks.add("WARNING: I cannot see the data on " + host.address()
+                        + ". If it is only cut off by the network, it may still serve newer data than the snapshot."));
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks;
@@ -283,9 +283,9 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 .filter(extent -> extent.atMost() < snapshot.revision())
                 .isPresent();
         return isLess
-                ? one.holds() + ", less than the snapshot; that is set aside"
-                : "WARNING: " + one.line() + " still has data; `recover cluster from "
-                        + one.place().address() + "` may lose less";
+                ? one.holds() + ", less than the snapshot. That data is moved aside."
+                : "WARNING: " + one.line() + " still has data. `recover cluster from "
+                        + one.place().address() + "` may lose less.";
     }
 
     private HostView.WalIdentity log(EtcdHost place, Genesis genesis) {

@@ -29,16 +29,16 @@ record RevisionJump(LostCluster cluster, Snapshot snapshot, Version etcd) {
 
     List<String> remarks() {
         return unable().map(place -> List.of(goesBack(), because(place)))
-                .orElseGet(() -> List.of("revisions jump ahead to " + (snapshot.revision() + by())
-                        + ", beyond the highest that I know of (" + highest()
-                        + "), so that no watcher takes an old one for a new one"));
+                .orElseGet(() -> List.of("Revisions jump ahead to " + (snapshot.revision() + by())
+                        + ", so that no watcher sees a revision twice. The highest that I have seen is " + highest()
+                        + "."));
     }
 
     private String goesBack() {
         return "WARNING: revisions go back to " + snapshot.revision()
                 + (highest() > snapshot.revision() ? ", from " + highest() + " or more" : "")
                 + ". Afterwards restart every client that watches or caches keys (each kube-apiserver, Patroni,"
-                + " Calico, CoreDNS), or it serves stale data without an error";
+                + " Calico, CoreDNS). Otherwise it serves stale data without an error.";
     }
 
     private String because(EtcdHost place) {

@@ -29,8 +29,7 @@ record StaleMajority(Survivor chosen, Copies copies) {
     /// Warns the approvers that everything written to the healthy majority since then will be lost from the cluster.
     String remark() {
         return "WARNING: " + copies.words(chosen.place().address())
-                + ". The healthy ones serve now and are stopped; what was written to them since they lost their data,"
-                + " and what clients write until that stop, is set aside, not deleted, and is not in the cluster"
-                + " afterwards";
+                + ". I stop the healthy members. All that clients wrote to them since they lost their data is not in"
+                + " the cluster afterwards. That data is moved aside, not deleted.";
     }
 }

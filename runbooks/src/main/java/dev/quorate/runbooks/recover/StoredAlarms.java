@@ -29,7 +29,7 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
 
     static Step clear(Ask ask, long quota) {
         return new Step(
-                "Clear the alarms that are stored in the data",
+                "Disarm old alarms",
                 Risk.CHANGING,
                 ask.cluster().value(),
                 new Check.Anything(),
@@ -42,21 +42,19 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
     List<String> remarks() {
         var remarks = new ArrayList<String>();
         if (has(Alarm.Kind.NOSPACE)) {
-            remarks.add(
-                    "the alarm NOSPACE is stored in the data, and I clear it. If the database is still at its quota of "
-                            + quota()
-                            + " bytes, the alarm stays: all members come back, and etcd refuses writes until you"
-                            + " free space as `health` says");
+            remarks.add("The data has a NOSPACE alarm, which I disarm. If the database is still at its quota of "
+                    + quota()
+                    + " bytes, the alarm stays. Then all members come back, but etcd refuses writes until you"
+                    + " free space; `health` says how.");
         }
         if (has(Alarm.Kind.CORRUPT)) {
             remarks.add(
                     goingOn.size() == 1 && mayMean(goingOn.getFirst())
-                            ? "WARNING: the alarm CORRUPT is stored in the data, and it may mean "
+                            ? "WARNING: The data has a CORRUPT alarm, and "
                                     + goingOn.getFirst().place().address()
-                                    + " itself. I clear it, and all members get this data. If you trust a snapshot"
-                                    + " more, ask `restore cluster from SNAPSHOT`"
-                            : "the alarm CORRUPT is stored in the data. I clear it when no member with other data is"
-                                    + " left");
+                                    + " itself may be the corrupt member. I disarm the alarm, and all members get this"
+                                    + " data. If you trust a snapshot more, ask `restore cluster from SNAPSHOT`."
+                            : "The data has a CORRUPT alarm. I disarm it when no member with different data is left.");
         }
         return remarks;
     }

@@ -35,8 +35,8 @@ final class Remarks {
                     .ifPresent(doubt -> remarks.add(doubt + ". The old data is set aside, not deleted"));
         }
         if (failed.peerUrls().size() > 1) {
-            remarks.add("it has several peer URLs, the new member gets "
-                    + failed.peerUrls().getFirst() + " only");
+            remarks.add("The old member has several peer URLs. The new one gets only "
+                    + failed.peerUrls().getFirst() + ".");
         }
         remarks.addAll(HostWarnings.of(now.seen()));
         return remarks;
@@ -45,16 +45,15 @@ final class Remarks {
     private static List<String> otherData(PlanContext now, Member odd) {
         var remarks = new ArrayList<String>();
         if (DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different) {
-            remarks.add(different.words());
+            remarks.add(different.words() + ".");
             different
                     .furthest()
                     .filter(most -> most.members().contains(odd))
-                    .ifPresent(_ -> remarks.add(
-                            "WARNING: what only " + odd.where() + " has is not in the others' data: read its"
-                                    + " newest keys before you approve, and write"
-                                    + " what is missing when the plan is done"));
+                    .ifPresent(_ -> remarks.add("WARNING: Writes that only " + odd.where()
+                            + " has will be missing from the cluster. Read its newest keys before you"
+                            + " approve, and write them again afterwards."));
         }
-        remarks.add("its own data is set aside on its host and stays there");
+        remarks.add("The data of " + odd.where() + " is moved aside on its host, not deleted.");
         return remarks;
     }
 
@@ -62,31 +61,32 @@ final class Remarks {
     /// member acknowledged. etcd relies on those, so it exits or loses writes.
     private static Optional<String> starting(Copies copies, EtcdHost place, HostView.DataDirectory data) {
         if (copies.seen().holdsOutdatedLog(place.address())) {
-            return Optional.of("its data is from before a restore"
+            return Optional.of("The data on " + place.address() + " is from before a restore"
                     + data.database()
                             .map(stored -> ", at revision " + stored.revision())
-                            .orElse("") + ", so it can never rejoin; that data is set aside");
+                            .orElse("") + ", so it can never rejoin. It is moved aside, not deleted.");
         }
         var log = data.end().filter(_ -> copies.standing(place.address()) instanceof Copies.Covered);
 
         if (place.unit().crashLoops()) {
-            return log.map(end -> "it exits at each start, and its log ends at index " + end.index()
-                    + ": if an old copy of its data was put back, that ends before what it had acknowledged, so do not"
-                    + " start it again");
+            return log.map(end -> "etcd exits at each start, and its log ends at index " + end.index()
+                    + ". If somebody put back an old copy of its data, do not start it again: that copy lacks"
+                    + " writes that it had acknowledged.");
         }
         var isConfirmed = data.database().filter(DataGuards::isUnconfirmed).isEmpty();
         return log.map(_ -> DataGuards.isCopy(data)
-                ? "its data is an older copy that was put back: do not start it, for it has forgotten what it had"
-                        + " acknowledged"
-                : "its log on " + place.address() + " is intact" + (isConfirmed ? " and the cluster has all of it" : "")
-                        + ": if etcd was only stopped, `systemctl restart "
-                        + place.unit().name() + "` there may do" + (isConfirmed ? ", and costs nothing" : ""));
+                ? "The data on " + place.address()
+                        + " is an older copy that was put back. Do not start etcd there: it lacks writes that it had"
+                        + " acknowledged."
+                : "The log on " + place.address() + " is intact" + (isConfirmed ? " and the cluster has all of it" : "")
+                        + ". If etcd was only stopped, `systemctl restart "
+                        + place.unit().name() + "` there may be enough" + (isConfirmed ? ", and costs nothing." : "."));
     }
 
     private static String cause(ClusterHealth.Clear health, Member failed, HostView.UnitFacts unit) {
         var why = health.health().get(failed.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
-        return failed.peerUrls().getFirst().host() + " is down: " + why + "; " + unit.name() + " is "
+        return failed.peerUrls().getFirst().host() + " is down: " + why + ". " + unit.name() + " is "
                 + unit.activeState() + " (" + unit.subState() + ")"
-                + (unit.restarts() > 0 ? ", restarted " + unit.restarts() + " times" : "");
+                + (unit.restarts() > 0 ? ", restarted " + unit.restarts() + " times." : ".");
     }
 }

@@ -212,26 +212,26 @@ public final class RemoveMember implements Runbook {
     private static List<String> remarks(PlanContext now, Member member, List<Step> steps, boolean onHost) {
         var remarks = new ArrayList<String>();
         if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why) && member.started()) {
-            remarks.add(member.where() + " is down: " + why);
+            remarks.add(member.where() + " is down: " + why + ".");
         }
         DataGuards.unconfirmed(now, member)
                 .ifPresent(doubt -> remarks.add(doubt + ". The old data is set aside, not deleted"));
         if (member.learner()) {
-            remarks.add("it is a learner: it has no vote");
+            remarks.add(member.where() + " is a learner and has no vote.");
         }
         if (!onHost) {
-            remarks.add("its host cannot be worked on, so its data was not compared: keep that data, and see that etcd"
-                    + " never starts there again");
+            remarks.add("I cannot work on " + member.where()
+                    + ", so I did not compare its data. Keep that data, and never start etcd there again.");
         }
         if (member.voter()) {
             var ends = now.forecast(steps);
             ends.warning()
                     .map(warning ->
-                            warning + (ends.last().voters() == 2 ? ", none: losing either loses the cluster" : ""))
+                            warning + (ends.last().voters() == 2 ? " Losing either one stops the cluster." : ""))
                     .ifPresent(remarks::add);
         }
         if (!member.started()) {
-            remarks.add("it was added and has never started");
+            remarks.add(member.where() + " was added and has never started.");
         }
         remarks.addAll(HostWarnings.of(now.seen()));
         return remarks;

@@ -127,7 +127,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         var copies = new Copies(seen, health);
         return copies.unique().stream()
                 .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
-                        + "; keep etcd stopped there, and see `recover cluster from " + host + "`")
+                        + ". Keep etcd stopped there, and see `recover cluster from " + host + "`.")
                 .toList();
     }
 

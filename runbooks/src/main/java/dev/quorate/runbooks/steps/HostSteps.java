@@ -31,7 +31,7 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Stop and mask " + unit + " on " + at + (place.unit().isPod() ? ", end etcd" : ""),
+                "Stop and mask " + unit + " on " + at + (place.unit().isPod() ? ", then stop etcd" : ""),
                 risk,
                 at.value(),
                 before,
@@ -46,7 +46,8 @@ public final class HostSteps {
     public static List<Step> restartWithCurrentSettings(EtcdHost place, Check serves) {
         var at = place.address();
         var unit = place.unit().name();
-        var startAgain = new Undo.By("start it again", List.of(new Action.UnmaskAndStart(at, unit)), serves);
+        var startAgain =
+                new Undo.By("start etcd on " + at + " again", List.of(new Action.UnmaskAndStart(at, unit)), serves);
         return List.of(
                 new Step(
                         "Stop " + unit + " on " + at + " once more",
@@ -58,7 +59,7 @@ public final class HostSteps {
                         startAgain,
                         60),
                 new Step(
-                        "Start it with its usual settings",
+                        "Start " + unit + " on " + at + " with its usual settings",
                         Risk.DISASTER,
                         at.value(),
                         new Check.Anything(),
@@ -73,7 +74,7 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Stop and mask " + unit + " on " + at + ", still a voter",
+                "Stop and mask " + unit + " on " + at,
                 Risk.CHANGING,
                 at.value(),
                 before,
@@ -91,7 +92,9 @@ public final class HostSteps {
                 place.host().facts().data().flatMap(HostView.DataDirectory::wal).isPresent();
         return place.comesBack() || place.isParked()
                 ? new Undo.By(
-                        hasLog ? "unmask, start unless it has more data" : "unmask and start",
+                        hasLog
+                                ? "start etcd on " + at + " again, unless it has newer data"
+                                : "start etcd on " + at + " again",
                         List.of(new Action.UnmaskAndStart(at, unit)),
                         new HostCheck.Unmasked(at, unit))
                 : leaveStopped(place);
@@ -101,7 +104,7 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Undo.By(
-                "unmask, leave it stopped",
+                "unmask " + unit + " on " + at + " and leave it stopped",
                 List.of(new Action.UnmaskAndReload(at, unit)),
                 new HostCheck.Unmasked(at, unit));
     }
@@ -110,14 +113,14 @@ public final class HostSteps {
         var at = place.address();
         var data = place.data();
         return new Step(
-                "Set the data in " + data + " aside on " + at,
+                "Move the data in " + data + " aside on " + at,
                 risk,
                 at.value(),
                 new HostCheck.Fenced(at, place.unit().name()),
                 new Action.SetAside(at, data, suffix),
                 new HostCheck.NoData(at, data),
                 new Undo.By(
-                        "rename back",
+                        "move the data on " + at + " back",
                         List.of(new Action.PutBack(at, data, suffix)),
                         new HostCheck.NothingAside(at, data, suffix)),
                 30);
@@ -128,7 +131,7 @@ public final class HostSteps {
         var at = place.address();
         var data = place.data();
         return new Step(
-                "Copy " + data + "/member on " + at + ", with checksums",
+                "Back up " + data + "/member on " + at,
                 risk,
                 at.value(),
                 new HostCheck.Fenced(at, place.unit().name()),
@@ -143,7 +146,7 @@ public final class HostSteps {
         var at = place.address();
         var data = place.data();
         return new Step(
-                "Back up the v2 data on " + at + " by etcdctl backup",
+                "Back up the v2 data on " + at + " with etcdctl backup",
                 risk,
                 at.value(),
                 before,
@@ -156,14 +159,14 @@ public final class HostSteps {
     private static Step writeSettings(EtcdHost place, Overrides.Companion file, Risk risk) {
         var at = place.address();
         return new Step(
-                "Write settings " + name(file.path()) + " on " + at,
+                "Write a temporary settings file on " + at,
                 risk,
                 at.value(),
                 new HostCheck.Fenced(at, place.unit().name()),
                 new Action.WriteSettings(at, file.path(), file.owner(), file.content()),
                 new HostCheck.DropInOnDisk(at, file.path(), Fingerprint.sha256(file.content())),
                 new Undo.By(
-                        "delete them",
+                        "delete the settings file on " + at,
                         List.of(new Action.RemoveSettings(at, file.path())),
                         new HostCheck.DropInGone(at, file.path())),
                 30);
@@ -173,14 +176,14 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Write drop-in " + name(overrides.path()) + " on " + at,
+                "Write a temporary drop-in on " + at,
                 risk,
                 at.value(),
                 new HostCheck.Fenced(at, unit),
                 new Action.WriteDropIn(at, unit, overrides.path(), overrides.content()),
                 new HostCheck.DropInOnDisk(at, overrides.path(), Fingerprint.sha256(overrides.content())),
                 new Undo.By(
-                        "delete it",
+                        "delete the drop-in on " + at,
                         List.of(new Action.RemoveDropIn(at, unit, overrides.path())),
                         new HostCheck.DropInGone(at, overrides.path())),
                 30);
@@ -190,13 +193,16 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Unmask " + unit + " on " + at + ", compare its settings",
+                "Unmask " + unit + " on " + at + " and check its settings",
                 risk,
                 at.value(),
                 before,
                 new Action.UnmaskAndReload(at, unit),
                 overrides.computed(),
-                new Undo.By("mask it again", List.of(new Action.Fence(at, unit)), new HostCheck.Fenced(at, unit)),
+                new Undo.By(
+                        "mask " + unit + " on " + at + " again",
+                        List.of(new Action.Fence(at, unit)),
+                        new HostCheck.Fenced(at, unit)),
                 30);
     }
 
@@ -215,13 +221,16 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                "Unmask " + unit + " on " + at + ", reload",
+                "Unmask " + unit + " on " + at,
                 risk,
                 at.value(),
                 before,
                 new Action.UnmaskAndReload(at, unit),
                 asItWas(place),
-                new Undo.By("mask it again", List.of(new Action.Fence(at, unit)), new HostCheck.Fenced(at, unit)),
+                new Undo.By(
+                        "mask " + unit + " on " + at + " again",
+                        List.of(new Action.Fence(at, unit)),
+                        new HostCheck.Fenced(at, unit)),
                 30);
     }
 
@@ -250,7 +259,7 @@ public final class HostSteps {
     static Step removeSettings(EtcdHost place, Overrides.Companion file, Risk risk) {
         var at = place.address();
         return new Step(
-                "Remove the settings on " + at,
+                "Remove the settings file on " + at,
                 risk,
                 at.value(),
                 new Check.Anything(),
@@ -276,7 +285,7 @@ public final class HostSteps {
     public static Step verifyNextStart(EtcdHost place, Url peerUrl, ClusterId cluster) {
         var at = place.address();
         return new Step(
-                "Verify what the next restart on " + at + " would do",
+                "Verify that " + at + " will rejoin after a restart",
                 Risk.READ_ONLY,
                 at.value(),
                 new Check.Anything(),
@@ -290,16 +299,16 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                place.unit().isPod()
-                        ? "Give kubelet on " + at + " the manifest of etcd"
-                        : "Let a boot of " + at + " start " + unit,
+                place.unit().isPod() ? "Put etcd's manifest in place on " + at : "Enable " + unit + " on " + at,
                 Risk.CHANGING,
                 at.value(),
                 new Check.Anything(),
                 new Action.Enable(at, unit),
                 new HostCheck.Enabled(at, unit, true),
                 new Undo.By(
-                        "disable it", List.of(new Action.Disable(at, unit)), new HostCheck.Enabled(at, unit, false)),
+                        "disable etcd on " + at,
+                        List.of(new Action.Disable(at, unit)),
+                        new HostCheck.Enabled(at, unit, false)),
                 30);
     }
 
@@ -309,24 +318,21 @@ public final class HostSteps {
         var at = place.address();
         var unit = place.unit().name();
         return new Step(
-                place.unit().isPod()
-                        ? "Take the manifest of etcd from kubelet on " + at
-                        : "Let no boot of " + at + " start " + unit,
+                place.unit().isPod() ? "Move etcd's manifest aside on " + at : "Disable " + unit + " on " + at,
                 risk,
                 at.value(),
                 new Check.Anything(),
                 new Action.Disable(at, unit),
                 new HostCheck.Enabled(at, unit, false),
-                new Undo.By("enable it", List.of(new Action.Enable(at, unit)), new HostCheck.Enabled(at, unit, true)),
+                new Undo.By(
+                        "enable etcd on " + at,
+                        List.of(new Action.Enable(at, unit)),
+                        new HostCheck.Enabled(at, unit, true)),
                 30);
     }
 
     /// The settings as they were before anything was touched.
     private static HostCheck.Computed asItWas(EtcdHost place) {
         return HostCheck.Computed.asIs(place.address(), place.unit());
-    }
-
-    private static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
     }
 }

@@ -22,14 +22,15 @@ public final class HostWarnings {
             remarks.addAll(BesideDisk.in(seen, health).words());
         }
         if (seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)) {
-            remarks.add("etcd is a static pod, so I stop kubelet where I work. Within a minute that node is NotReady"
-                    + " and its pods leave their Services. By default they are evicted five minutes later. A halted"
-                    + " run keeps kubelet stopped");
+            remarks.add(
+                    "etcd is a static pod, so I stop kubelet on each host that I change. Within a minute that node is"
+                            + " NotReady and its pods leave their Services. By default they are evicted five minutes"
+                            + " later. A halted run keeps kubelet stopped.");
         }
         for (var host : seen.hosts()) {
             switch (host) {
                 case HostView.Unreached unreached ->
-                    remarks.add(unreached.address() + " could not be looked at over SSH: " + unreached.why());
+                    remarks.add("I could not inspect " + unreached.address() + " over SSH: " + unreached.why() + ".");
                 case HostView.Reached reached -> remarks.addAll(of(reached));
             }
         }
@@ -39,15 +40,15 @@ public final class HostWarnings {
     private static List<String> of(HostView.Reached host) {
         var remarks = new ArrayList<String>();
         if (host.facts().skew().abs().compareTo(SKEW) > 0) {
-            remarks.add("the clock of " + host.address() + " is off by "
-                    + host.facts().skew().toMillis() + " ms");
+            remarks.add("The clock of " + host.address() + " is off by "
+                    + host.facts().skew().toMillis() + " ms.");
         }
         if (host.unit()
                 .flatMap(facts -> facts.setting("ETCD_STRICT_RECONFIG_CHECK"))
                 .filter("false"::equals)
                 .isPresent()) {
             remarks.add("strict-reconfig-check is off on " + host.address()
-                    + ": etcd would not stop a wrong change; my own guards stay on");
+                    + ", so etcd would not stop an unsafe change. I still check each change myself.");
         }
         return remarks;
     }

@@ -49,7 +49,9 @@ public record Joining(
     /// so that `add member` finds the host ready. A node gets its kubelet back, without etcd.
     public List<Step> toVoterInItsPlace() {
         var release = new Undo.By(
-                isPod() ? "start kubelet without etcd; the data stays aside" : "unmask; the data stays aside",
+                isPod()
+                        ? "start kubelet on " + at() + " without etcd"
+                        : "unmask " + unit() + " on " + at() + " and leave its data aside",
                 isPod()
                         ? List.of(new Action.Disable(at(), unit()), new Action.UnmaskAndStart(at(), unit()))
                         : List.of(new Action.UnmaskAndReload(at(), unit())),
@@ -96,7 +98,7 @@ public record Joining(
         steps.add(start(
                 Risk.CHANGING,
                 new Undo.By(
-                        "stop it, set what it has aside",
+                        "stop etcd on " + at() + " and move its new data aside",
                         List.of(new Action.Fence(at(), unit()), new Action.SetAside(at(), data(), suffix + "-joined")),
                         new HostCheck.NoData(at(), data()))));
         if (learner()) {
@@ -122,15 +124,16 @@ public record Joining(
         steps.add(HostSteps.setAside(place, suffix, Risk.CHANGING).forGood());
         steps.addAll(override());
         steps.add(new Step(
-                "Add a voter at " + peerUrl + ": no quorum till start",
+                "Add a voter at " + peerUrl + " (no quorum until it starts)",
                 Risk.DISASTER,
                 peerUrl.toString(),
                 new ClusterCheck.StandsAlone(lone),
                 new Action.AddVoter(peerUrl),
                 new ClusterCheck.Listed(peerUrl),
-                new Undo.Impossible("one of two is no majority, so its removal could not be decided either"),
+                new Undo.Impossible("etcd cannot remove a member while it has no quorum"),
                 60));
-        steps.add(start(Risk.DISASTER, new Undo.Impossible("stopping it would take the quorum with it")));
+        steps.add(
+                start(Risk.DISASTER, new Undo.Impossible("the cluster would lose its quorum if " + at() + " stopped")));
         return steps;
     }
 
@@ -170,12 +173,14 @@ public record Joining(
 
     private Undo removeAgain() {
         return new Undo.By(
-                "remove it again", List.of(new Action.RemoveAdded(peerUrl)), new ClusterCheck.NobodyAt(peerUrl));
+                "remove the new member " + at(),
+                List.of(new Action.RemoveAdded(peerUrl)),
+                new ClusterCheck.NobodyAt(peerUrl));
     }
 
     private Step start(Risk risk, Undo undo) {
         return new Step(
-                "Start " + unit() + " on " + at() + " and watch its journal",
+                "Start " + unit() + " on " + at() + " as a new member",
                 risk,
                 at().value(),
                 new HostCheck.NoData(at(), data()),

@@ -58,8 +58,7 @@ public record Learners(PlanContext now, Refusals refusals) {
                 })
                 .findFirst()
                 .map(learner -> promotion(now, learner)
-                        .remarking(
-                                List.of(host + " is a learner already and has all data, so it only needs its vote")));
+                        .remarking(List.of(host + " is already a learner and has caught up, so I only promote it.")));
     }
 
     public static Plan promotion(PlanContext now, Member learner) {
@@ -75,8 +74,9 @@ public record Learners(PlanContext now, Refusals refusals) {
         var remarks = new ArrayList<String>();
         now.health().voters().stream()
                 .filter(member -> !now.health().healthy(member))
-                .forEach(member -> remarks.add(member.where() + " stays down and counts: ask `replace member "
-                        + member.where() + "` next, or `remove member " + member.where() + "`"));
+                .forEach(member -> remarks.add(
+                        member.where() + " stays down and still counts as a voter. Next, ask `replace member "
+                                + member.where() + "` or `remove member " + member.where() + "`."));
         now.forecast(steps).warning().ifPresent(remarks::add);
         remarks.addAll(HostWarnings.of(now.seen()));
         return now.plan("promote member " + learner.where() + " in " + now.ask().cluster(), List.of(), remarks, steps);
@@ -91,7 +91,7 @@ public record Learners(PlanContext now, Refusals refusals) {
                 inSync(learner),
                 new Action.Promote(url),
                 new ClusterCheck.Joined(url, false),
-                new Undo.Impossible("a voter is not made a learner again; it can be removed"),
+                new Undo.Impossible("etcd cannot turn a voter back into a learner"),
                 60);
     }
 

@@ -86,8 +86,8 @@ public record Leftovers(Ask ask, ClusterState seen) {
                 members,
                 List.of(),
                 List.of(
-                        "this is not yet what was asked for: I can plan that only when these leftovers are gone",
-                        "it starts nothing, stops nothing and touches no data"),
+                        "This is not yet what you asked for. I can plan that once these leftovers are gone.",
+                        "This plan starts nothing, stops nothing and touches no data."),
                 left.stream().flatMap(one -> steps(one).stream()).toList());
     }
 

@@ -50,8 +50,8 @@ public final class ManifestCopies {
                     steps.add(number + 1, moving(copy, aside, List.copyOf(steps.subList(number, steps.size())))));
             remarks.add(copy.words() + ", which kubelet may start in place of etcd.yaml. "
                     + (fence.isPresent()
-                            ? "I move it to " + aside
-                            : "Move it out of that folder after this plan; etcd may restart then"));
+                            ? "I move it to " + aside + "."
+                            : "Move it out of that folder after this plan. That may restart etcd."));
         }
         return plan.with(steps).remarking(remarks);
     }
@@ -85,7 +85,7 @@ public final class ManifestCopies {
         var goesBack = fence.undo() instanceof Undo.By
                 && rest.stream().anyMatch(step -> step.undo() instanceof Undo.By by && isFenced(by.undone(), at));
         return new Step(
-                "Take " + copy.rival().name() + " from kubelet on " + at,
+                "Move " + copy.rival().name() + " out of kubelet's folder on " + at,
                 fence.risk(),
                 at.value(),
                 fence.after(),
@@ -93,7 +93,7 @@ public final class ManifestCopies {
                 new HostCheck.RivalManifest(at, path, false),
                 goesBack
                         ? new Undo.By(
-                                "move it back",
+                                "move " + copy.rival().name() + " back on " + at,
                                 List.of(new Action.MoveManifest(at, aside, path)),
                                 new HostCheck.RivalManifest(at, path, true))
                         : new Undo.NotNeeded(),

@@ -209,7 +209,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
     public Step moveLeaderFrom(Member leader) {
         var to = nextLeader(leader).orElseThrow();
         return new Step(
-                "Move the lead from " + leader.where() + " to " + to.where() + (leads(leader) ? "" : ", if it leads"),
+                "Move leadership from " + leader.where() + " to " + to.where() + (leads(leader) ? "" : " if needed"),
                 Risk.CHANGING,
                 leader.id().hex(),
                 new ClusterCheck.Leads(leader.id()),
@@ -221,28 +221,25 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
 
     public Step waitUntilAnotherLeads(Member member) {
         return VerifySteps.that(
-                ask,
-                "Wait until another member than " + member.where() + " leads",
-                new ClusterCheck.LedByAnother(member.id()),
-                60);
+                ask, "Wait for a leader other than " + member.where(), new ClusterCheck.LedByAnother(member.id()), 60);
     }
 
     public Step remove(Member member, Check before) {
         return new Step(
-                "Remove member " + member.id() + " at " + member.where(),
+                "Remove member " + member.where(),
                 Risk.DESTRUCTIVE,
                 member.id().hex(),
                 before,
                 new Action.RemoveMember(member.id()),
                 new ClusterCheck.Absent(member.id()),
-                new Undo.Impossible("a removed id can never return"),
+                new Undo.Impossible("a removed member can only rejoin as a new one"),
                 60);
     }
 
     /// Disarms CORRUPT once `voters` voters with the same data are left. Until then etcd refuses every write.
     public Step disarmCorrupt(int voters) {
         return new Step(
-                "Take away the alarm CORRUPT",
+                "Disarm the CORRUPT alarm",
                 Risk.CHANGING,
                 ask.cluster().value(),
                 new DataCheck.SameData(voters),
@@ -261,7 +258,7 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
                 ? verifyHealth(left.members().size())
                 : VerifySteps.that(
                         ask,
-                        "Verify that the " + left.healthyVoters().size() + " healthy voters still are",
+                        "Verify that " + left.healthyVoters().size() + " voters are still healthy",
                         new ClusterCheck.HealthyVoters(left.healthyVoters().size()),
                         60);
     }

@@ -30,7 +30,7 @@ public final class VerifySteps {
 
     private static String allHealthy(int voters) {
         return switch (voters) {
-            case 1 -> "Verify that the one voter is healthy";
+            case 1 -> "Verify that the only voter is healthy";
             case 2 -> "Verify that both voters are healthy";
             default -> "Verify that all " + voters + " voters are healthy";
         };
@@ -50,9 +50,8 @@ public final class VerifySteps {
                         .orElse(0)
                 >> 20;
         return inUse > UNNOTICED_MIB
-                ? Optional.of(
-                        "the database has " + inUse + " MiB in use: when the data is compared, each member reads all"
-                                + " of it in turn, and writes wait meanwhile, longer on a slow disk")
+                ? Optional.of("Writes pause while I compare the data: each member in turn reads all " + inUse
+                        + " MiB in use. That takes longer on a slow disk.")
                 : Optional.empty();
     }
 

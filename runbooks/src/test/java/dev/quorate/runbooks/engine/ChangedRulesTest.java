@@ -93,7 +93,7 @@ final class ChangedRulesTest {
                             + " quorate`).");
             room.watches = true;
             startsAgain(room, one());
-            room.await(outboxEntry -> outboxEntry.notice().text().contains("configuration again. `abort` begins with"));
+            room.await(outboxEntry -> outboxEntry.notice().text().contains("configuration again. `abort` will"));
             room.reply("carol", "retry");
             room.awaits(RunState.DONE);
         }

@@ -49,7 +49,7 @@ final class ClockJumpsTest {
     private static void ends(OutboxBot room) throws InterruptedException {
         var end = room.await(outboxEntry -> outboxEntry.notice() instanceof Notice.RunChanged run
                 && (run.state() == RunState.DONE || run.state() == RunState.NEEDS_PERSON));
-        if (end.text().contains("there is no verified snapshot that young")) {
+        if (end.text().contains("there is no verified snapshot for this plan yet")) {
             assertThat(end.text()).contains("Nothing has been changed.", "`abort`");
             assertThat(room.cluster.acts()).isEmpty();
             room.clock.set(

@@ -45,7 +45,7 @@ final class DeliveriesTest {
             room.plan();
             room.dies();
             room.returns();
-            assertThat(room.awaits(RunState.WAITING).text()).startsWith("waiting: I was away. It still waits");
+            assertThat(room.awaits(RunState.WAITING).text()).startsWith("waiting: I was away. The plan still waits");
         }
     }
 

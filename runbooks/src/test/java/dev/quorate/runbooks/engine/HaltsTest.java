@@ -41,7 +41,7 @@ class HaltsTest {
             bot.runs(REPLACE);
             var halt = bot.outcome().text();
             assertThat(halt)
-                    .contains("Another try would find the same")
+                    .contains("Retrying will not help")
                     .doesNotContain("`retry`")
                     .endsWith("\nSay `abort`.");
 

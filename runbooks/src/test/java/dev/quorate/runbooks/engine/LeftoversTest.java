@@ -52,7 +52,8 @@ class LeftoversTest {
     void an_aborted_replacement_is_finished_by_the_command_that_it_names() throws InterruptedException {
         try (var bot = new RehearsalBot(3)) {
             bot.cluster.wipe(2);
-            assertThat(abortedAfter("Start", bot, REPLACE)).contains("10.0.1.2 is no member now", "ask `add member ");
+            assertThat(abortedAfter("Start", bot, REPLACE))
+                    .contains("10.0.1.2 is no longer a member", "ask `add member ");
             assertThat(run(bot, ADD)).startsWith("done: add member").contains("3 voters, 3 healthy");
         }
     }
@@ -61,7 +62,7 @@ class LeftoversTest {
     void a_mask_and_the_log_of_the_removed_member_are_cleared_by_visible_steps() throws InterruptedException {
         try (var bot = new RehearsalBot(3)) {
             bot.cluster.kill(2);
-            assertThat(abortedAfter("Remove", bot, REPLACE)).startsWith("failed");
+            assertThat(abortedAfter("Remove", bot, REPLACE)).startsWith("aborted");
             assertThat(run(bot, ADD))
                     .startsWith("done: clear what an earlier plan left on 10.0.1.2")
                     .contains("say `ask again ");
@@ -73,7 +74,7 @@ class LeftoversTest {
     void a_recovery_gets_past_the_masks_of_an_earlier_one() throws InterruptedException {
         try (var bot = Story.RECOVER_LONE_SURVIVOR.begin()) {
             var ask = "recover cluster from 10.0.1.1";
-            assertThat(abortedAfter("Add", bot, ask)).startsWith("failed");
+            assertThat(abortedAfter("Add", bot, ask)).startsWith("aborted");
             bot.cluster.kill(1);
             assertThat(run(bot, ask)).startsWith("done: clear what an earlier plan left on 10.0.1.2, 10.0.1.3");
             assertThat(run(bot, ask)).startsWith("done: ").doesNotContain("clear what");

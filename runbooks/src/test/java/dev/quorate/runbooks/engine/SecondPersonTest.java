@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// Tests ways in which one person might count as two, each with the message that people get.
 final class SecondPersonTest {
     private static final Set<String> ONCALL = Set.of("etcd-oncall");
-    private static final String NOTHING = " Nothing was changed; ask again for a plan of what is there now.";
+    private static final String NOTHING = " Nothing was changed. Ask again for a new plan.";
 
     @Test
     void whoever_asked_does_not_approve_under_a_new_name() throws Exception {
@@ -173,9 +173,10 @@ final class SecondPersonTest {
         try (var room = stoppedBeforeTheFirstChange("alice")) {
             room.reply("bob", "resume");
             assertThat(room.texts())
-                    .contains("stopped: bob is for it. Nothing has been changed yet, and by their last word only bob is"
-                            + " for it. It takes 2 people, 1 of them of etcd-oncall and not alice. Say `resume` for"
-                            + " that.");
+                    .contains(
+                            "stopped: bob wants to continue. Nothing has been changed yet, and by their last word only"
+                                    + " bob is for it. It takes 2 people, 1 of them of etcd-oncall and not alice.\n"
+                                    + "To agree, say `resume`.");
             room.reply("alice", "resume");
             room.awaits(RunState.DONE);
         }

@@ -30,7 +30,8 @@ final class StandstillTest {
             room.clock.advance(Duration.ofMinutes(1));
             ticksUntilDone();
             assertThat(room.texts())
-                    .anyMatch(text -> text.startsWith("running: My record could not be written. step 3 was intended."));
+                    .anyMatch(text ->
+                            text.startsWith("running: My record could not be written. When I left, step 3 had begun"));
             assertThat(room.cluster.acts()).doesNotHaveDuplicates();
         }
     }

@@ -24,7 +24,7 @@ final class StopsTest {
             });
             room.reply("bob", "approve " + room.plan());
             assertThat(room.awaits(RunState.STOPPED).text())
-                    .contains("Steps 1 to 8 of 15 are done", "Next would be step 9: Wait until the learner");
+                    .contains("Steps 1 to 8 of 15 are done", "Next is step 9: Wait until the learner");
             room.interceptor.learnersLag = 0;
             room.reply("carol", "resume");
             room.awaits(RunState.DONE);
@@ -48,7 +48,7 @@ final class StopsTest {
             assertThat(room.reply("carol", "continue").text()).contains("I did nothing", "`resume " + plan + "`");
             assertThat(room.reply("carol", "pause").text()).contains("has halted already");
             assertThat(room.reply("carol", "cancel").text())
-                    .containsSubsequence("`abort` begins with step 2", "`abort " + plan + "`", "`resume " + plan + "`");
+                    .containsSubsequence("`abort` will unmask", "`abort " + plan + "`", "`resume " + plan + "`");
         }
     }
 

@@ -78,7 +78,7 @@ final class TwoChatsTest {
             assertThat(bot.reply(DISCORD, "bob", "approve 00000000").text()).contains("No open plan in this room");
             assertThat(bot.reply(DISCORD, "bob", "abort").text()).contains("No run is under way");
             assertThat(bot.reply(DISCORD, "bob", "recheck " + asked.plan()).text())
-                    .contains("still fits");
+                    .contains("still matches");
             assertThat(bot.told("slack")).hasSize(1);
             assertThat(bot.told("console")).hasSize(1);
             assertThat(bot.told("discord")).hasSize(4);

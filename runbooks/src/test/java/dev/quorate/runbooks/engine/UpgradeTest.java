@@ -20,9 +20,8 @@ final class UpgradeTest {
                     .contains("! etcd 3.5.16 leaves a promoted member marked as a learner in its database");
             bot.runs("replace member 10.0.1.2");
             assertThat(bot.awaits(RunState.DONE).text())
-                    .contains(
-                            "Before an upgrade to 3.6 ask `check upgrade 3.6`: the databases still have the new member"
-                                    + " as a learner.");
+                    .contains("The databases still list the new member as a learner. Before you upgrade to 3.6, ask"
+                            + " `check upgrade 3.6`.");
             assertThat(bot.answer("alice", "check upgrade v3.6"))
                     .startsWith("prod-eu is not ready for etcd 3.6")
                     .contains(" 1 Install the newest 3.5, 3.5.26 or later, on every member (now 3.5.16)")

@@ -41,7 +41,7 @@ final class WordsTest {
             room.clock.advance(Duration.ofSeconds(130));
             assertThat(room.reply("mallory", "recheck " + plan).text())
                     .startsWith("Plan " + plan)
-                    .contains("still fits what is there.", "its evidence is 2 min 1");
+                    .contains("still matches the cluster.", "The plan is 2 min 1");
             assertThat(room.record()).hasSize(1);
             assertThat(room.cluster.acts()).isEmpty();
         }
@@ -53,7 +53,7 @@ final class WordsTest {
             var plan = room.plan();
             room.cluster.kill(3);
             assertThat(room.reply("alice", "recheck " + plan).text())
-                    .contains("does not fit what is there any more", "ask again for a plan");
+                    .contains("no longer matches the cluster", "ask again for a new plan");
             assertThat(room.record()).hasSize(1);
             assertThat(room.reply("alice", "recheck 0000").text())
                     .contains("No open plan in this room begins with 0000");

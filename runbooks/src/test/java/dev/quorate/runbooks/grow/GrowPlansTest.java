@@ -33,7 +33,7 @@ class GrowPlansTest {
     @Test
     void the_second_proxy_makes_the_number_odd_again() {
         var plan = promoting(SceneFactory.OLD, 4);
-        assertThat(plan.remarks()).noneMatch(remark -> remark.contains("add another one"));
+        assertThat(plan.remarks()).noneMatch(remark -> remark.contains("Add one more afterwards"));
         assertThat(plan.forecast().last()).hasToString("5/5/3");
     }
 
@@ -47,7 +47,7 @@ class GrowPlansTest {
     @Test
     void a_spare_is_disabled_and_knows_no_bootstrap_so_only_new_settings_are_written_and_it_is_enabled() {
         var plan = adding(new SceneFactory(Flavor.ETCD, "https", "3.5.16"), 3);
-        assertThat(plan.steps()).extracting(Step::title).contains("Let a boot of 10.0.1.4 start etcd.service");
+        assertThat(plan.steps()).extracting(Step::title).contains("Enable etcd.service on 10.0.1.4");
         Golden.matches("add-member-spare", PlanText.of(plan));
     }
 

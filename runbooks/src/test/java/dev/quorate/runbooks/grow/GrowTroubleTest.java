@@ -37,8 +37,7 @@ class GrowTroubleTest {
             bot.cluster.repairEtcd(4);
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text())
-                    .contains("Given up; everything that was changed has been taken back.");
+            assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
             assertThat(bot.kinds())
                     .isEqualTo("Fence SetAside AddLearner WriteDropIn UnmaskAndReload Start"
                             + " Fence SetAside RemoveDropIn RemoveMember PutBack UnmaskAndStart");
@@ -69,8 +68,7 @@ class GrowTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text())
-                    .contains("Given up; everything that was changed has been taken back.");
+            assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
             assertThat(bot.kinds()).isEqualTo("Fence UnmaskAndReload");
             bot.clock.advance(Duration.ofSeconds(1));
             told = bot.told();
@@ -91,13 +89,13 @@ class GrowTroubleTest {
             bot.says("bob", "abort");
             var text = bot.outcomeAfter(told).text();
             while (text.startsWith("needs a person: ") && left++ < 6) {
-                assertThat(text).contains("undo of step ", "`abort` leaves it as it is and takes back the rest.");
+                assertThat(text).contains("undo of step ", "`abort` skips this step and undoes the rest.");
                 told = bot.told();
                 bot.says("bob", "abort");
                 text = bot.outcomeAfter(told).text();
             }
             assertThat(text)
-                    .startsWith("failed: Given up. Taken back: all the others. Not taken back: steps ")
+                    .startsWith("aborted: Not undone: step ")
                     .contains("2 (Stop and mask etcd2.service on 10.0.1.4)");
             assertThat(bot.answer("bob", "members")).doesNotContain("learner");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);
@@ -110,7 +108,7 @@ class GrowTroubleTest {
             var clash = DIRECTORY + "zz-quorate-20261122T021140Z.conf";
             bot.interceptor.before("WriteDropIn", () -> bot.cluster.leave(4, clash, "[Service]\n"));
             bot.runs(ADD);
-            assertThat(bot.outcome().text()).contains("systemd computed something else: drop-ins", clash);
+            assertThat(bot.outcome().text()).contains("the settings are not as planned: drop-ins", clash);
             assertThat(bot.kinds()).doesNotContain("Start");
         }
     }
@@ -133,7 +131,7 @@ class GrowTroubleTest {
             var plan = bot.plan(ADD + " because it is time");
             bot.cluster.addExternally(new Url("http", "10.0.1.9", 2380));
             bot.approve(plan);
-            assertThat(bot.outcome().text()).startsWith("void: ").contains("appeared: [http://10.0.1.9:2380] learner");
+            assertThat(bot.outcome().text()).startsWith("void: ").contains("10.0.1.9 was added as a learner");
             assertThat(bot.cluster.acts()).isEmpty();
         }
     }
@@ -145,7 +143,7 @@ class GrowTroubleTest {
             var dies = bot.following();
             bot.interceptor.before("Start", () -> bot.cluster.kill(dies));
             bot.runs(ADD);
-            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("was healthy, is down");
+            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("was healthy and is now down");
             assertThat(bot.kinds()).endsWith("Start");
             bot.cluster.revive(dies);
             var told = bot.told();

@@ -52,7 +52,7 @@ class MoveTroubleTest {
             var dies = 6 - old - bot.leading();
             bot.interceptor.before("RemoveDropIn", () -> bot.cluster.kill(dies));
             bot.runs(ask(old));
-            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("was healthy, is down");
+            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("was healthy and is now down");
             assertThat(bot.kinds()).doesNotContain("RemoveMember");
             assertThat(bot.cluster.leastTolerance()).isZero();
             bot.cluster.revive(dies);
@@ -70,8 +70,7 @@ class MoveTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text())
-                    .contains("Given up; everything that was changed has been taken back.");
+            assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
             assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);
         }

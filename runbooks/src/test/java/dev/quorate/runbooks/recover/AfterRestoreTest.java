@@ -255,7 +255,7 @@ class AfterRestoreTest {
             var _ = bot.cluster.call(new EtcdCall.Save("alarmed.db"), new Url("http", "10.0.1.1", 2379), SOON);
             ALL.forEach(bot.cluster::wipe);
 
-            assertThat(bot.answer("alice", "preview " + RESTORE)).contains("the snapshot holds the alarm " + kind);
+            assertThat(bot.answer("alice", "preview " + RESTORE)).contains("The snapshot has a " + kind + " alarm");
             finishes(bot, RESTORE);
             ALL.forEach(bot.cluster::wipe);
             finishes(bot, RESTORE);

@@ -125,7 +125,7 @@ class EverywhereTest {
         assertThat(plan.steps())
                 .extracting(step -> step.title())
                 .contains("Compare the data of all voters")
-                .filteredOn(title -> title.startsWith("Let no boot of"))
+                .filteredOn(title -> title.startsWith("Disable "))
                 .hasSize(2);
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.2", scene)
                         .refusal()

@@ -54,9 +54,7 @@ class FurthestCopyTest {
                 .host(1, host -> host.database = host.database.map(stored -> stored.alarmed(alarms)));
 
         assertThat(String.join("\n", asking("10.0.1.1", scene).plan().remarks()))
-                .contains(
-                        "the alarm NOSPACE is stored in the data",
-                        "CORRUPT is stored in the data, and it may mean 10.0.1.1");
+                .contains("The data has a NOSPACE alarm", "CORRUPT alarm, and 10.0.1.1 itself may be");
     }
 
     /// etcd saves the index in its database only together with a change.
@@ -124,18 +122,17 @@ class FurthestCopyTest {
                 .startsWith(
                         "Stop and mask etcd2.service on 10.0.1.1",
                         "Verify that the cluster still lacks the data of 10.0.1.1",
-                        "Let no boot of 10.0.1.2 start etcd2.service",
-                        "Let no boot of 10.0.1.3 start etcd2.service",
+                        "Disable etcd2.service on 10.0.1.2",
+                        "Disable etcd2.service on 10.0.1.3",
                         "Stop and mask etcd2.service on 10.0.1.2",
                         "Stop and mask etcd2.service on 10.0.1.3",
-                        "Compare all logs, now that nobody writes",
-                        "Copy /var/lib/etcd2/member on 10.0.1.1, with checksums")
+                        "Verify that no other host has newer data",
+                        "Back up /var/lib/etcd2/member on 10.0.1.1")
                 .contains("Start etcd2.service on 10.0.1.1 as a cluster of one");
         assertThat(plan.remarks())
-                .contains("WARNING: the healthy two hold revision 1, 10.0.1.1 has revision 290. The healthy ones serve"
-                        + " now and are stopped; what was written to them since they lost their data, and what"
-                        + " clients write until that stop, is set aside, not deleted, and is not in the cluster"
-                        + " afterwards");
+                .contains("WARNING: the healthy two hold revision 1, 10.0.1.1 has revision 290. I stop the healthy"
+                        + " members. All that clients wrote to them since they lost their data is not in the"
+                        + " cluster afterwards. That data is moved aside, not deleted.");
     }
 
     @Test
@@ -158,7 +155,7 @@ class FurthestCopyTest {
     void two_empty_members_are_not_started_together_with_the_one_that_has_the_data() {
         var plan = asking("10.0.1.1", allStoppedTwoEmpty()).plan();
         assertThat(plan.title()).isEqualTo("recover cluster prod-eu from 10.0.1.1");
-        assertThat(plan.remarks()).noneMatch(remark -> remark.contains("that loses nothing"));
+        assertThat(plan.remarks()).noneMatch(remark -> remark.contains("That loses nothing"));
     }
 
     /// A mask ends with the next boot.
@@ -174,10 +171,10 @@ class FurthestCopyTest {
         var titles = asking("10.0.1.1", scene).plan().steps().stream().map(Step::title);
         assertThat(titles)
                 .startsWith(
-                        "Let no boot of 10.0.1.2 start etcd2.service",
-                        "Let no boot of 10.0.1.3 start etcd2.service",
+                        "Disable etcd2.service on 10.0.1.2",
+                        "Disable etcd2.service on 10.0.1.3",
                         "Stop and mask etcd2.service on 10.0.1.1")
-                .contains("Let a boot of 10.0.1.2 start etcd2.service", "Let a boot of 10.0.1.3 start etcd2.service");
+                .contains("Enable etcd2.service on 10.0.1.2", "Enable etcd2.service on 10.0.1.3");
     }
 
     @Test
@@ -206,9 +203,9 @@ class FurthestCopyTest {
         var lost = " lost 10.0.1.3,10.0.1.4,10.0.1.5";
         assertThat(asking("10.0.1.1" + lost, scene).refusal().text()).contains("10.0.1.2 holds more than 10.0.1.1: ");
         assertThat(remarks(asking("10.0.1.2" + lost, scene).plan()))
-                .contains("the one with the most data first: 10.0.1.2 (")
-                .contains("WARNING: if 10.0.1.3, 10.0.1.4, 10.0.1.5 run behind a broken network, they are the majority"
-                        + " and still serve: this ends them, with all that was written there since");
+                .contains("most data first: 10.0.1.2 (")
+                .contains("WARNING: If 10.0.1.3, 10.0.1.4, 10.0.1.5 are only cut off by the network, they are the"
+                        + " majority and still serve. This plan throws them out");
     }
 
     private static String remarks(Plan plan) {
@@ -248,7 +245,7 @@ class FurthestCopyTest {
                         "Stop and mask etcd2.service on 10.0.1.3",
                         "Start etcd2.service on 10.0.1.1",
                         "Start etcd2.service on 10.0.1.2")
-                .endsWith("Unmask etcd2.service on 10.0.1.3, reload");
+                .endsWith("Unmask etcd2.service on 10.0.1.3");
     }
 
     @Test

@@ -65,8 +65,8 @@ class KeptCopiesTest {
     @Test
     void a_recovery_names_a_snapshot_that_has_more_than_the_survivor() {
         assertThat(recovery(survivorAt(100).snapshot(snapshot(900))))
-                .contains("WARNING: this goes on from revision 100 at most, and the snapshot of 02:01 UTC has revision"
-                        + " 900: `restore cluster from before.db` may lose less");
+                .contains("WARNING: This plan keeps the data up to revision 100 at most, but the snapshot of 02:01 UTC"
+                        + " has revision 900. `restore cluster from before.db` may lose less.");
         assertThat(recovery(survivorAt(900).snapshot(snapshot(900)))).noneMatch(remark -> remark.contains("before.db"));
     }
 
@@ -79,7 +79,7 @@ class KeptCopiesTest {
             bot.cluster.wipe(3);
             bot.cluster.kill(1);
             assertThat(bot.answer("alice", "recover cluster from 10.0.1.1"))
-                    .containsPattern("goes on from revision \\d+ at most, and I saw revision \\d+ at 02:11 UTC");
+                    .containsPattern("up to revision \\d+ at most, but I saw revision \\d+ at 02:11 UTC");
         }
     }
 

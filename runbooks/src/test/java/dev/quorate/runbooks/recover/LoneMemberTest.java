@@ -36,13 +36,13 @@ class LoneMemberTest {
         try (var bot = loneSurvivor()) {
             bot.interceptor.before(stoppedAt, () -> bot.stops("bob"));
             bot.runs(ASK);
-            assertThat(bot.outcome().text()).contains("keep its data");
+            assertThat(bot.outcome().text()).contains("alone with all its data");
             bot.cluster.write();
             var revision = bot.answer("bob", "health").replaceAll("(?s).*?(revision \\d+).*", "$1");
             bot.dieAndReturn();
 
             assertThat(aborts(bot))
-                    .contains("10.0.1.1 goes on alone with all that was written to it", "ask `add member ")
+                    .contains("10.0.1.1 keeps running alone with all its data", "ask `add member ")
                     .doesNotContain("everything");
             assertThat(bot.kinds()).doesNotContain("PutBack").endsWith("Fence RemoveDropIn UnmaskAndStart");
             assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy", revision);
@@ -56,7 +56,7 @@ class LoneMemberTest {
             bot.runs(ASK);
             assertThat(bot.outcome().text()).startsWith("needs a person: ");
 
-            assertThat(aborts(bot)).contains("10.0.1.1 goes on alone");
+            assertThat(aborts(bot)).contains("10.0.1.1 keeps running alone");
             assertThat(bot.kinds()).doesNotContain("PutBack");
         }
     }
@@ -82,7 +82,7 @@ class LoneMemberTest {
             bot.interceptor.before("Fence", () -> bot.cluster.comeBackAt(1, List.of(1, 2, 3)));
             bot.runs(ASK);
 
-            assertThat(bot.outcome().text()).contains("I took it back myself: 10.0.1.1 is no longer seen to hold data");
+            assertThat(bot.outcome().text()).contains("I aborted the run myself: 10.0.1.1 no longer shows data");
             assertThat(bot.cluster.acts()).containsExactly("Fence 10.0.1.1", "UnmaskAndReload 10.0.1.1");
         }
     }
@@ -153,7 +153,7 @@ class LoneMemberTest {
             bot.runs(ASK);
             bot.outcome();
 
-            assertThat(aborts(bot)).contains("etcd stays started on 10.0.1.").doesNotContain("everything");
+            assertThat(aborts(bot)).contains("etcd keeps running on 10.0.1.").doesNotContain("everything");
             assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
         }
     }

@@ -101,7 +101,7 @@ class RecoverPlansTest {
         }
         assertThat(recovering("10.0.1.1", scene).steps().stream().map(Step::title))
                 .contains(
-                        "Make sure that its peer URL is https://etcd-1.internal:2380",
+                        "Set the peer URL of 10.0.1.1 to https://etcd-1.internal:2380",
                         "Add a learner at https://etcd-2.internal:2380",
                         "Add a learner at https://etcd-3.internal:2380");
     }
@@ -113,7 +113,7 @@ class RecoverPlansTest {
                 .loneSurvivor(3)
                 .host(1, host -> host.environment.put("ETCD_INITIAL_ADVERTISE_PEER_URLS", "http://localhost:2380"));
         assertThat(recovering("10.0.1.1", scene).steps().stream().map(Step::title))
-                .contains("Make sure that its peer URL is http://10.0.1.1:2380");
+                .contains("Set the peer URL of 10.0.1.1 to http://10.0.1.1:2380");
     }
 
     @Test
@@ -125,7 +125,7 @@ class RecoverPlansTest {
             host.end = Optional.of(new LogEnd(7, 90, 90, 7, false));
         });
         var plan = recovering("10.0.1.1 lost 10.0.1.5", scene);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("all of its own log is kept"));
+        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("are kept, even unacknowledged ones"));
         Golden.matches("recover-best-of-five", PlanText.of(plan));
     }
 

@@ -136,8 +136,7 @@ class RecoverTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text())
-                    .contains("Given up; everything that was changed has been taken back.");
+            assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
             assertThat(bot.kinds()).doesNotContain("Start");
             assertThat(bot.plan(ASK + WHY)).isNotEmpty();
         }
@@ -159,7 +158,7 @@ class RecoverTroubleTest {
         var told = bot.told();
         bot.says("bob", "abort");
         assertThat(bot.outcomeAfter(told).text())
-                .contains("Given up; the copy from before the lone start is back")
+                .contains("The backup is restored")
                 .doesNotContain("everything", "may be only in");
         assertThat(bot.kinds())
                 .contains("Fence SetAside PutBack")
@@ -179,7 +178,7 @@ class RecoverTroubleTest {
             assertThat(bot.outcome().text()).contains("does not answer yet", "say `retry`.");
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Taken back after step 12: all that could be.");
+            assertThat(bot.outcomeAfter(told).text()).contains("The other steps were undone.");
             assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy");
         }
     }
@@ -198,17 +197,17 @@ class RecoverTroubleTest {
             var last = bot.outcomeAfter(told).text();
             assertThat(last)
                     .contains(
-                            " etcd2.service on 10.0.1.2 is held down: it is masked, and no boot starts it. It is no"
-                                + " member now. To bring it back, type on 10.0.1.2 `rm -f"
-                                + " /run/systemd/system.control/etcd2.service; systemctl daemon-reload`, which starts"
-                                + " and deletes nothing; then ask `add member ",
-                            " etcd2.service on 10.0.1.3 is held down: ",
+                            " etcd2.service on 10.0.1.2 is masked and disabled. It is no longer a member. To bring it"
+                                + " back, type on 10.0.1.2 `rm -f /run/systemd/system.control/etcd2.service; systemctl"
+                                + " daemon-reload`. That starts nothing and deletes nothing. Then ask `add member ",
+                            " etcd2.service on 10.0.1.3 is masked and disabled.",
                             "etcd2.service; systemctl daemon-reload` and `mv -nT /var/lib/etcd2/member"
-                                    + " /var/lib/etcd2/member.quorate-20261122T021140Z`, which");
+                                    + " /var/lib/etcd2/member.quorate-20261122T021140Z`. That starts nothing");
             assertThat(bot.answer("bob", "health"))
                     .startsWith("prod-eu is up, but most of its members are gone: 1 voter, 1 healthy")
-                    .contains("ALONE    my configuration has 3 endpoints, and 1 voter is left: losing 10.0.1.1 loses"
-                            + " the cluster");
+                    .contains(
+                            "ALONE    my configuration has 3 endpoints, and 1 voter is left: losing 10.0.1.1 stops the"
+                                    + " cluster");
 
             unmasks(bot, 2);
             told = bot.told();
@@ -236,7 +235,7 @@ class RecoverTroubleTest {
             assertThat(bot.outcome().text())
                     .contains(
                             "10.0.1.2 holds more than 10.0.1.1: revision 99, ",
-                            "I took it back myself: ",
+                            "I aborted the run myself: ",
                             "ask `recover cluster from 10.0.1.2`.");
             assertThat(bot.kinds())
                     .startsWith("Fence Fence Fence Fence Fence Unmask")

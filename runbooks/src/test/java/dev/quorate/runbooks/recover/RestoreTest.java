@@ -165,10 +165,10 @@ class RestoreTest {
             var told = bot.told();
             bot.runs(LATEST);
             assertThat(bot.outcomeAfter(told).text())
-                    .contains("Start etcd2.service on 10.0.1.3", "`abort` ends it here.");
+                    .contains("Start etcd2.service on 10.0.1.3", "`abort` ends the run and undoes nothing.");
             told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Given up.");
+            assertThat(bot.outcomeAfter(told).text()).contains("aborted: ");
             assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
         }
     }

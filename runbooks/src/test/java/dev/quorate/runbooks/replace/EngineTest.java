@@ -109,7 +109,7 @@ class EngineTest {
             assertThat(bot.refusal("bob", "withdraw " + plan))
                     .contains("Only alice asked for it.", "deny " + plan + " because");
             bot.says("alice", "withdraw " + plan);
-            assertThat(bot.awaits(RunState.DENIED).text()).isEqualTo("denied: alice withdrew the plan.");
+            assertThat(bot.awaits(RunState.DENIED).text()).isEqualTo("withdrawn: alice withdrew the plan.");
             assertThat(bot.answer("bob", "status")).isEqualTo("Nothing is open in this room.");
             nothingWasDone(bot);
         }
@@ -122,7 +122,7 @@ class EngineTest {
             assertThat(bot.refusal("bob", "deny " + plan)).contains("A denial needs a reason.");
             bot.says("bob", "deny " + plan + " because the disk is being swapped");
             assertThat(bot.awaits(RunState.DENIED).text())
-                    .isEqualTo("denied: bob denied it: the disk is being swapped");
+                    .isEqualTo("denied: bob denied it: the disk is being swapped.");
             assertThat(bot.refusal("bob", "approve " + plan)).contains("is over: denied");
             nothingWasDone(bot);
         }

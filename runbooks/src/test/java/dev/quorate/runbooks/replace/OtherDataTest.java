@@ -22,7 +22,7 @@ class OtherDataTest {
                             "step 15 failed: 10.0.1.3 holds other data than the majority: ",
                             "Ask `replace member 10.0.1.3`: it gets the data of the majority, and its own is set"
                                     + " aside.",
-                            "`abort` ends it here and leaves everything as it is.");
+                            "`abort` ends the run and leaves everything as it is.");
         }
     }
 
@@ -37,7 +37,7 @@ class OtherDataTest {
             var acts = bot.cluster.acts();
             bot.says("bob", "abort");
             assertThat(bot.awaits(RunState.FAILED, RunState.DONE).text())
-                    .contains("Ended by hand: all changes of this plan are done and stay");
+                    .contains("aborted: All changes of this plan are done and stay");
             assertThat(bot.cluster.acts()).isEqualTo(acts);
             assertThat(bot.cluster.members()).hasSize(3);
         }

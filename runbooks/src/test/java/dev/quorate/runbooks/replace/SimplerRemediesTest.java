@@ -370,7 +370,8 @@ class SimplerRemediesTest {
                         "Promote the learner at 10.0.1.4 to voter",
                         "Verify that 3 voters are healthy",
                         "Compare the data of all voters");
-        assertThat(plan.remarks()).anySatisfy(remark -> assertThat(remark).contains("`replace member 10.0.1.2` next"));
+        assertThat(plan.remarks())
+                .anySatisfy(remark -> assertThat(remark).contains("Next, ask `replace member 10.0.1.2`"));
     }
 
     @Test

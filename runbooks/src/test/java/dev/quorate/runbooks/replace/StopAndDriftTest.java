@@ -26,7 +26,9 @@ class StopAndDriftTest {
             bot.says("bob", "approve " + bot.plan(ASK));
             assertThat(bot.awaits(AT_REST).text())
                     .startsWith("stopped: Steps 1 to 3 of")
-                    .contains("Step 3 has no way back: a removed id can never return.", "Say `resume` or `abort`.");
+                    .contains(
+                            "Step 3 cannot be undone: a removed member can only rejoin as a new one.",
+                            "Say `resume` or `abort`.");
             assertThat(acts(bot)).isEqualTo("Fence RemoveMember");
             bot.says("bob", "resume");
             bot.awaits(RunState.DONE);
@@ -42,8 +44,7 @@ class StopAndDriftTest {
         assertThat(bot.awaits(AT_REST).text()).startsWith("stopped: Steps 1 to 2 of");
         var told = bot.told();
         bot.says("bob", "abort");
-        assertThat(bot.awaitsAfter(told, AT_REST).text())
-                .contains("Given up; everything that was changed has been taken back.");
+        assertThat(bot.awaitsAfter(told, AT_REST).text()).contains("All changes were undone.");
     }
 
     @Test
@@ -79,8 +80,7 @@ class StopAndDriftTest {
             bot.cluster.repairEtcd(2);
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.awaitsAfter(told, AT_REST).text())
-                    .contains("Given up; everything that was changed has been taken back.");
+            assertThat(bot.awaitsAfter(told, AT_REST).text()).contains("All changes were undone.");
             assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
         }
     }
@@ -112,16 +112,13 @@ class StopAndDriftTest {
     void an_abort_after_it_goes_back_to_it_and_says_what_is_left() throws InterruptedException {
         try (var bot = new RehearsalBot(3)) {
             bot.cluster.kill(2);
-            var old = bot.cluster.memberOn(2);
             bot.interceptor.before("SetAside", () -> bot.stops("bob"));
             bot.says("bob", "approve " + bot.plan(ASK));
             bot.awaits(AT_REST);
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.awaitsAfter(told, AT_REST).text())
-                    .contains(
-                            "Taken back after step 3: all that could be.",
-                            "3 (Remove member " + old + " at 10.0.1.2). Step 3 has no way back");
+                    .contains("The other steps were undone.", "3 (Remove member 10.0.1.2). Step 3 cannot be undone");
             assertThat(acts(bot)).isEqualTo("Fence RemoveMember SetAside UnmaskAndReload");
         }
     }
@@ -135,8 +132,8 @@ class StopAndDriftTest {
             bot.cluster.addExternally(new Url("http", "10.0.1.9", 2380));
             bot.says("bob", "approve " + plan);
             assertThat(bot.awaits(AT_REST).text())
-                    .startsWith("void: The cluster is not the one that was approved: ")
-                    .contains("appeared: [http://10.0.1.9:2380] learner", "Nothing was changed");
+                    .startsWith("void: The cluster changed after the plan was made: ")
+                    .contains("10.0.1.9 was added as a learner", "Nothing was changed");
             assertThat(bot.cluster.acts()).isEmpty();
         }
     }
@@ -148,7 +145,7 @@ class StopAndDriftTest {
             var plan = bot.plan(ASK);
             bot.cluster.kill(3);
             bot.says("bob", "approve " + plan);
-            assertThat(bot.awaits(AT_REST).text()).startsWith("void:").contains("was healthy, is down");
+            assertThat(bot.awaits(AT_REST).text()).startsWith("void:").contains("was healthy and is now down");
             assertThat(bot.cluster.acts()).isEmpty();
         }
     }
@@ -173,7 +170,7 @@ class StopAndDriftTest {
             bot.interceptor.before("WriteDropIn", () -> bot.cluster.kill(4));
             bot.says("bob", "approve " + bot.plan(ASK));
             assertThat(bot.awaits(AT_REST).text())
-                    .startsWith("needs a person: The cluster is not the one that was approved: ");
+                    .startsWith("needs a person: The cluster changed after the plan was made: ");
             var done = acts(bot);
             assertThat(done).doesNotContain("Start");
 
@@ -220,9 +217,9 @@ class StopAndDriftTest {
             bot.cluster.addExternally(new Url("http", "10.0.1.9", 2380));
             bot.says("bob", "abort");
             assertThat(bot.awaits(RunState.NEEDS_PERSON).text())
-                    .contains("The cluster is not the one that was approved", "`abort` once more ends the run");
+                    .contains("The cluster changed after the plan was made", "Another `abort` ends the run");
             bot.says("bob", "abort");
-            assertThat(bot.awaits(RunState.FAILED, RunState.VOID).text()).contains("Given up. Not taken back: steps 2");
+            assertThat(bot.awaits(RunState.FAILED, RunState.VOID).text()).contains("Not undone: step 2");
             assertThat(acts(bot)).isEqualTo("Fence");
             assertThat(bot.answer("bob", "status")).contains("Nothing is open");
         }
@@ -255,7 +252,7 @@ class StopAndDriftTest {
             });
             bot.says("bob", "approve " + bot.plan(ASK));
             assertThat(bot.awaits(AT_REST).text())
-                    .startsWith("needs a person: The cluster is not the one that was approved: ");
+                    .startsWith("needs a person: The cluster changed after the plan was made: ");
             assertThat(acts(bot)).endsWith("UnmaskAndReload");
         }
     }

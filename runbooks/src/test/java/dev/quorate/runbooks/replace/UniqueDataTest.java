@@ -76,8 +76,8 @@ class UniqueDataTest {
                         .plan()
                         .remarks())
                 .contains("10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1, 10.0.1.1 has"
-                        + " revision 298 (last written 01:32 UTC); keep etcd stopped there, and see `recover"
-                        + " cluster from 10.0.1.1`");
+                        + " revision 298 (last written 01:32 UTC). Keep etcd stopped there, and see `recover"
+                        + " cluster from 10.0.1.1`.");
     }
 
     @Test
@@ -91,8 +91,8 @@ class UniqueDataTest {
         assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.2", scene)
                         .plan()
                         .remarks())
-                .contains("its log on 10.0.1.2 is intact and the cluster has all of it: if etcd was only stopped,"
-                        + " `systemctl restart etcd2.service` there may do, and costs nothing");
+                .contains("The log on 10.0.1.2 is intact and the cluster has all of it. If etcd was only stopped,"
+                        + " `systemctl restart etcd2.service` there may be enough, and costs nothing.");
     }
 
     @Test
@@ -139,8 +139,8 @@ class UniqueDataTest {
                         .plan()
                         .remarks())
                 .noneMatch(remark -> remark.contains("costs nothing"))
-                .anyMatch(remark -> remark.startsWith("it exits at each start, and its log ends at index 20: ")
-                        && remark.endsWith("so do not start it again"));
+                .anyMatch(remark -> remark.startsWith("etcd exits at each start, and its log ends at index 20. ")
+                        && remark.contains("do not start it again"));
     }
 
     /// The cluster was founded again, and clients have since written more than the old one held. Its hosts do not

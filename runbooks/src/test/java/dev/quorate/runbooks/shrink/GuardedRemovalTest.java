@@ -51,8 +51,8 @@ class GuardedRemovalTest {
                 .isInstanceOfSatisfying(
                         Plan.class,
                         plan -> assertThat(plan.remarks())
-                                .contains("it ends with 2 voters, which tolerate no more failures than 1, none:"
-                                        + " losing either loses the cluster"));
+                                .contains("The cluster ends with 2 voters, which is no safer than 1. Losing either one"
+                                        + " stops the cluster."));
     }
 
     /// Otherwise the only option would be to finish the upgrade, which restarts voters that cannot be spared.

@@ -59,7 +59,7 @@ class ShrinkPlansTest {
         var scene = SceneFactory.OLD.dead(5, 2).host(2, host -> host.environment.remove("ETCD_LISTEN_PEER_URLS"));
         var plan = removing("10.0.1.2", scene);
         assertThat(plan.steps()).noneMatch(step -> step.action() instanceof Action.OnHost);
-        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("see that etcd never starts there again"));
+        assertThat(plan.remarks()).anyMatch(remark -> remark.contains("never start etcd there again"));
     }
 
     @Test
@@ -85,7 +85,7 @@ class ShrinkPlansTest {
         var plan = removing("10.0.1.2", SceneFactory.OLD.of(5).silent(2).silent(3));
         assertThat(plan.steps())
                 .extracting(Step::title)
-                .endsWith("Verify that the 3 healthy voters still are", "Compare the data of all voters");
+                .endsWith("Verify that 3 voters are still healthy", "Compare the data of all voters");
         assertThat(plan.steps().getLast().after()).isEqualTo(new DataCheck.SameData(3));
     }
 

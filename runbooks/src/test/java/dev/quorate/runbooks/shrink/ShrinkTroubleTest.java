@@ -30,7 +30,7 @@ class ShrinkTroubleTest {
         try (var bot = following(5)) {
             bot.runs(ASK);
             assertThat(bot.outcome().text())
-                    .contains("`endpoints` in my configuration name the members' hosts: 10.0.1.1, 10.0.1.3,");
+                    .contains("`endpoints` in my configuration to these hosts: 10.0.1.1, 10.0.1.3,");
             bot.cluster.wipe(3);
             var told = bot.told();
             bot.runs("replace member 10.0.1.3");
@@ -44,7 +44,7 @@ class ShrinkTroubleTest {
             var plan = bot.plan(ASK + " because it is time");
             bot.cluster.kill(4);
             bot.approve(plan);
-            assertThat(bot.outcome().text()).startsWith("void: ").contains("was healthy, is down");
+            assertThat(bot.outcome().text()).startsWith("void: ").contains("was healthy and is now down");
             assertThat(acts(bot)).isEmpty();
         }
     }
@@ -84,7 +84,8 @@ class ShrinkTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Given up.", "a removed id can never return");
+            assertThat(bot.outcomeAfter(told).text())
+                    .contains("aborted: ", "a removed member can only rejoin as a new one");
             assertThat(acts(bot)).isEqualTo("RemoveMember Disable Fence SetAside");
         }
     }

@@ -64,7 +64,7 @@ final class ManifestCopiesTest {
         for (var begun : new int[] {0, 2}) {
             assertThat(Drift.unexplained(plan, begun, plan.fingerprint(), with))
                     .singleElement()
-                    .satisfies(difference -> assertThat(difference.words()).contains(COPY));
+                    .satisfies(difference -> assertThat(difference.key()).contains(COPY));
         }
         assertThat(Drift.unexplained(plan, 3, with, plan.fingerprint())).isEmpty();
     }

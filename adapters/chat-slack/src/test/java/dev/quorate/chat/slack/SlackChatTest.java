@@ -76,7 +76,7 @@ final class SlackChatTest {
                 .containsSubsequence(
                         "<@U024BE7LJ>",
                         "bob approved",
-                        "approved by bob, looking before step 1",
+                        "approved by bob.",
                         "Begun: step 1 of 3",
                         "Verified: step 1 of 3",
                         "Begun: step 2 of 3",

@@ -65,9 +65,9 @@ final class CardMessageTest {
         }
         assertThat(read(message("waiting")))
                 .contains(
-                        "Risk: destructive, at least one step has no way back.",
+                        "Risk: destructive, at least one step cannot be undone.",
                         "Quorum during: at worst, in step 1, 2 of 3 voters healthy, 2 needed, none may fail.",
-                        "14. Verify what the next restart on 10.0.1.2 would do",
+                        "14. Verify that 10.0.1.2 will rejoin after a restart",
                         Scenes.replace().digest().hex());
     }
 
@@ -126,7 +126,7 @@ final class CardMessageTest {
 
     @Test
     void a_step_without_a_way_back_says_so() {
-        assertThat(read(message("waiting"))).contains("NO WAY BACK: a removed id can never return");
+        assertThat(read(message("waiting"))).contains("NO WAY BACK: a removed member can only rejoin as a new one");
     }
 
     @Test
@@ -195,7 +195,7 @@ final class CardMessageTest {
                 "needs-person",
                 going(RunState.NEEDS_PERSON, Mark.forward(8), 7, "10.0.1.2 does not answer. Say `retry` or `abort`."));
         on.put("done", going(RunState.DONE, Mark.forward(15), 14, "replace member 10.0.1.2 in prod-eu; 3 voters"));
-        on.put("failed", going(RunState.FAILED, Mark.back(3), 7, "Given up. Not taken back: steps 3 (Remove)."));
+        on.put("failed", going(RunState.FAILED, Mark.back(3), 7, "Not undone: step 3 (Remove)."));
         on.put(
                 "denied",
                 Scenes.card(

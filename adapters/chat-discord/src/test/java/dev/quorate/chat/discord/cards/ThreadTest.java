@@ -206,8 +206,7 @@ final class ThreadTest {
                         "Get somebody else of etcd-oncall to say `approve 7f3a91c2`.")),
                 new Notice.VoteCast(Scenes.RUN, PLAN, "bob", true, "bob approved 7f3a91c2"),
                 new Notice.VoteCast(Scenes.RUN, PLAN, "alice", false, "The vote does not count. alice asked."),
-                new Notice.RunChanged(
-                        Scenes.RUN, PLAN, RunState.RUNNING, "running: approved by bob, looking before step 1"),
+                new Notice.RunChanged(Scenes.RUN, PLAN, RunState.RUNNING, "running: approved by bob."),
                 new Notice.RunChanged(
                         Scenes.RUN, PLAN, RunState.NEEDS_PERSON, "needs a person: no. Say `retry` or `abort`."),
                 new Notice.StepChanged(

@@ -125,7 +125,7 @@ final class CardMessageTest {
 
     @Test
     void a_step_without_a_way_back_says_so() {
-        assertThat(read(message("waiting"))).contains("NO WAY BACK: a removed id can never return");
+        assertThat(read(message("waiting"))).contains("NO WAY BACK: a removed member can only rejoin as a new one");
     }
 
     @Test
@@ -172,7 +172,7 @@ final class CardMessageTest {
                 "needs-person",
                 going(RunState.NEEDS_PERSON, Mark.forward(8), 7, "10.0.1.2 does not answer. Say `retry` or `abort`."));
         on.put("done", going(RunState.DONE, Mark.forward(15), 14, "replace member 10.0.1.2 in prod-eu; 3 voters"));
-        on.put("failed", going(RunState.FAILED, Mark.back(3), 7, "Given up. Not taken back: steps 3 (Remove)."));
+        on.put("failed", going(RunState.FAILED, Mark.back(3), 7, "Not undone: step 3 (Remove)."));
         on.put(
                 "denied",
                 Scenes.card(

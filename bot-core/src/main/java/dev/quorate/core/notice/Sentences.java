@@ -1,0 +1,22 @@
+package dev.quorate.core.notice;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Joins the parts of a message.
+public final class Sentences {
+    private Sentences() {}
+
+    /// Ends a text from elsewhere with a full stop, unless it has one.
+    public static String ended(String text) {
+        return text.endsWith(".") || text.endsWith("!") || text.endsWith("?") ? text : text + ".";
+    }
+
+    /// Gives each part that says something a line of its own.
+    public static String lines(String... parts) {
+        return Stream.of(parts)
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+}
