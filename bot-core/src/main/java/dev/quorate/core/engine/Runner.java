@@ -143,11 +143,11 @@ final class Runner {
             case Next.GiveUp _ ->
                 close(
                         isVoid(progress) ? RunState.VOID : RunState.FAILED,
-                        HaltedRunText.afterAbort(progress)
-                                + whyTakenBack()
-                                + SetAsideText.of(
-                                        permit.plan(), ledger.journal().entries(run))
-                                + lacking());
+                        Sentences.lines(
+                                HaltedRunText.afterAbort(progress) + whyTakenBack(),
+                                SetAsideText.of(permit.plan(), ledger.journal().entries(run))
+                                        + HaltedRunText.leftAfterAbort(progress)
+                                        + lacking()));
             case Next.Wait _, Next.Nothing _ -> false;
         };
     }
@@ -177,7 +177,7 @@ final class Runner {
             if (entry.event() instanceof RunEvent.Failed failed) {
                 why = failed.why();
             } else if (entry.event().equals(Halts.TAKEN_BACK)) {
-                return " I took it back myself: " + why + ".";
+                return " I aborted the run myself: " + Sentences.ended(why);
             }
         }
         return "";

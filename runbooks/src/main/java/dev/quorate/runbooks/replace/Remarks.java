@@ -32,7 +32,7 @@ final class Remarks {
                     .flatMap(data -> starting(new Copies(now.seen(), now.health()), place, data))
                     .ifPresent(remarks::add);
             DataGuards.unconfirmed(now, failed)
-                    .ifPresent(doubt -> remarks.add(doubt + ". The old data is set aside, not deleted"));
+                    .ifPresent(doubt -> remarks.add(doubt + ". The old data is moved aside, not deleted."));
         }
         if (failed.peerUrls().size() > 1) {
             remarks.add("The old member has several peer URLs. The new one gets only "
