@@ -540,11 +540,17 @@
             <!-- The other collector's threads take a fifth of the processors' time from the tests. -->
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -Dtest.fork=${surefire.forkNumber} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
-            <systemPropertyVariables>
-              <junit.jupiter.execution.timeout.default>${test.deadline}</junit.jupiter.execution.timeout.default>
-              <!-- In the test's own thread JUnit could only interrupt, and a blocked read ignores that. -->
-              <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
-            </systemPropertyVariables>
+            <!--
+              In the test's own thread JUnit could only interrupt at the deadline, and a blocked read ignores that.
+              The empty order keeps runOrder from sorting the methods of a class.
+            -->
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.timeout.default=${test.deadline}
+                junit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD
+                junit.jupiter.testmethod.order.default=
+              </configurationParameters>
+            </properties>
             <forkedProcessTimeoutInSeconds>${test.processSeconds}</forkedProcessTimeoutInSeconds>
             <!-- The same order on every machine. In deploy it also starts the longest classes early. -->
             <runOrder>alphabetical</runOrder>
