@@ -1,5 +1,6 @@
 package dev.quorate.core.rehearsal;
 
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import java.time.Duration;
@@ -12,12 +13,12 @@ import java.util.function.Supplier;
 final class InjectedFailures {
     private record Late(Instant due, Supplier<Outcome> act) {}
 
-    private final ChangeLog changeLog;
+    private final Clock clock;
     private final Deque<Failure> coming = new ArrayDeque<>();
     private final Deque<Late> late = new ArrayDeque<>();
 
-    InjectedFailures(ChangeLog changeLog) {
-        this.changeLog = changeLog;
+    InjectedFailures(Clock clock) {
+        this.clock = clock;
     }
 
     void expect(Failure mishap) {
@@ -33,7 +34,7 @@ final class InjectedFailures {
                         "the answer was lost after " + act.get().getClass().getSimpleName());
             case REQUEST_LOST -> new Outcome.Unknown(noAnswer(deadline));
             case LATE -> {
-                late.add(new Late(changeLog.now().plus(lateness), act));
+                late.add(new Late(clock.now().plus(lateness), act));
                 yield new Outcome.Unknown(noAnswer(deadline));
             }
             case NOT_NOW -> new Outcome.NotNow("etcdserver: unhealthy cluster");
@@ -42,7 +43,7 @@ final class InjectedFailures {
 
     /// Applies the delayed actions that are due, and discards their outcomes.
     void arrive() {
-        while (!late.isEmpty() && !late.getFirst().due().isAfter(changeLog.now())) {
+        while (!late.isEmpty() && !late.getFirst().due().isAfter(clock.now())) {
             var _ = late.removeFirst().act().get();
         }
     }

@@ -29,8 +29,6 @@ import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +71,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     private static final Version TODAY = new Version(3, 4, 23);
 
     private final ClusterName name;
-    private final ChangeLog changeLog;
+    private final Clock clock;
     private final SimulatedWorld world;
     private final InjectedFailures mishaps;
     private final SimulatedEtcd etcd;
@@ -90,25 +88,12 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
 
     /// Simulates another version. 2.3.8 has only the v2 API.
     public SimulatedCluster(ClusterName name, Size size, Version version, Clock clock) {
-        this(name, size, version, ChangeLog.none(clock));
-    }
-
-    /// Restores the cluster from the change log file, or creates a new one if there is no file yet. Each later
-    /// change is written to the file before it is applied, so that a drill continues after the bot restarts.
-    public static SimulatedCluster keptIn(Path file, ClusterName name, Size size, Clock clock) throws IOException {
-        var changeLog = ChangeLog.in(file, clock);
-        var cluster = new SimulatedCluster(name, size, TODAY, changeLog);
-        changeLog.replay(line -> ChangeLogReplay.apply(line, cluster));
-        return cluster;
-    }
-
-    private SimulatedCluster(ClusterName name, Size size, Version version, ChangeLog changeLog) {
         this.name = name;
-        this.changeLog = changeLog;
+        this.clock = clock;
         this.world = new SimulatedWorld(size, version);
-        this.mishaps = new InjectedFailures(changeLog);
-        this.etcd = new SimulatedEtcd(world, mishaps, changeLog);
-        this.hosts = new SimulatedHosts(world, mishaps, changeLog);
+        this.mishaps = new InjectedFailures(clock);
+        this.etcd = new SimulatedEtcd(world, mishaps, clock);
+        this.hosts = new SimulatedHosts(world, mishaps, clock);
     }
 
     public Inventory inventory(List<String> rooms) {
@@ -190,14 +175,12 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
 
     /// Puts a drop-in at this path on the host and makes systemd read it.
     public synchronized void leave(int number, String path, String content) {
-        changeLog.note(ChangeLogReplay.LEFT, List.of(Integer.toString(number), path, content));
         world.host(number).files.put(path, content);
         world.host(number).reload();
     }
 
     /// Stops etcd on the host and puts this member's log in its data directory, like a wrong disk or an old copy.
     public synchronized void swapDisk(int number, MemberId log) {
-        changeLog.note(ChangeLogReplay.SWAPPED, List.of(Integer.toString(number), log.hex()));
         Fault.KILL.inject(world.host(number));
         world.host(number).log = Optional.of(log);
     }
@@ -206,23 +189,16 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     /// are empty, and its static member list lets it bootstrap an empty cluster under the old ids. The others keep
     /// their data.
     public synchronized void comeBackAt(long revision, List<Integer> majority) {
-        changeLog.note(
-                ChangeLogReplay.BACK,
-                Stream.concat(Stream.of(revision), majority.stream())
-                        .map(Object::toString)
-                        .toList());
         world.goBack(revision, majority);
     }
 
     synchronized void inject(Fault fault, int number) {
-        changeLog.note(ChangeLogReplay.FAULT, List.of(fault.name(), Integer.toString(number)));
         fault.inject(world.host(number));
         settle();
     }
 
     /// A client writes one key, if there is a quorum.
     public synchronized void write() {
-        changeLog.note(ChangeLogReplay.WRITTEN, List.of());
         if (world.raft.quorum(world::answers).holds()) {
             world.propose(new Change.None());
         }
@@ -230,18 +206,15 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
 
     /// Somebody else adds a member.
     public synchronized void addExternally(Url peerUrl) {
-        changeLog.note(ChangeLogReplay.ADDED, List.of(peerUrl.toString()));
         world.propose(new Change.AddLearner(peerUrl));
     }
 
     public synchronized void raise(Alarm alarm) {
-        changeLog.note(ChangeLogReplay.ALARM, ChangeLogCodec.of(alarm));
         world.raft.alarms.add(alarm);
     }
 
     /// Queues a mishap for the next changing action. Several mishaps apply to the next actions in turn.
     public synchronized void inject(Failure mishap) {
-        changeLog.note(ChangeLogReplay.MISHAP, List.of(mishap.name()));
         mishaps.expect(mishap);
     }
 
@@ -288,13 +261,12 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     @Override
     public synchronized Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         settle();
-        return SimulatedVitals.at(endpoint, parts, world, changeLog.now());
+        return SimulatedVitals.at(endpoint, parts, world, clock.now());
     }
 
     @Override
     public synchronized Outcome call(EtcdCall call, Url via, Duration deadline) {
         settle();
-        changeLog.note(ChangeLogReplay.CALL, ChangeLogCodec.of(call, via));
         return etcd.call(call, via, deadline);
     }
 
@@ -330,7 +302,6 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     @Override
     public synchronized Outcome act(Action.OnHost action, Duration deadline) {
         settle();
-        changeLog.note(ChangeLogReplay.ACT, ChangeLogCodec.of(action));
         return hosts.act(action, deadline);
     }
 

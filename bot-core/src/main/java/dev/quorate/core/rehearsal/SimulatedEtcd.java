@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
@@ -23,14 +24,14 @@ final class SimulatedEtcd {
 
     private final SimulatedWorld world;
     private final InjectedFailures mishaps;
-    private final ChangeLog changeLog;
+    private final Clock clock;
     private final SimulatedSnapshots snapshots;
 
-    SimulatedEtcd(SimulatedWorld world, InjectedFailures mishaps, ChangeLog changeLog) {
+    SimulatedEtcd(SimulatedWorld world, InjectedFailures mishaps, Clock clock) {
         this.world = world;
         this.mishaps = mishaps;
-        this.changeLog = changeLog;
-        this.snapshots = new SimulatedSnapshots(changeLog);
+        this.clock = clock;
+        this.snapshots = new SimulatedSnapshots(clock);
     }
 
     EndpointView look(Url endpoint, Duration deadline) {
@@ -128,7 +129,7 @@ final class SimulatedEtcd {
     }
 
     private Evidence evidence(Url endpoint, Duration took) {
-        return new Evidence(changeLog.now(), endpoint.toString(), took);
+        return new Evidence(clock.now(), endpoint.toString(), took);
     }
 
     private EndpointView.Status status(Member member) {

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
@@ -24,16 +25,16 @@ final class SimulatedHosts {
 
     private final SimulatedWorld world;
     private final InjectedFailures mishaps;
-    private final ChangeLog changeLog;
+    private final Clock clock;
 
-    SimulatedHosts(SimulatedWorld world, InjectedFailures mishaps, ChangeLog changeLog) {
+    SimulatedHosts(SimulatedWorld world, InjectedFailures mishaps, Clock clock) {
         this.world = world;
         this.mishaps = mishaps;
-        this.changeLog = changeLog;
+        this.clock = clock;
     }
 
     HostView look(Address address, Optional<HostFocus> focus) {
-        var evidence = new Evidence(changeLog.now(), "ssh " + address, AT_ONCE);
+        var evidence = new Evidence(clock.now(), "ssh " + address, AT_ONCE);
         return reached(address)
                 .<HostView>map(host -> new HostView.Reached(
                         address,
@@ -44,7 +45,7 @@ final class SimulatedHosts {
     }
 
     Optional<HostExam> examine(Address address) {
-        return reached(address).map(host -> SimulatedExam.of(host, world.raft, changeLog.now()));
+        return reached(address).map(host -> SimulatedExam.of(host, world.raft, clock.now()));
     }
 
     Outcome act(Action.OnHost action, Duration deadline) {

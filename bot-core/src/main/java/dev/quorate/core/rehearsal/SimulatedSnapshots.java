@@ -3,6 +3,7 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Outcome;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,11 +14,11 @@ final class SimulatedSnapshots {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
     private static final long BYTES = 20_512;
 
-    private final ChangeLog changeLog;
+    private final Clock clock;
     private final LinkedHashMap<String, Snapshot> kept = new LinkedHashMap<>();
 
-    SimulatedSnapshots(ChangeLog changeLog) {
-        this.changeLog = changeLog;
+    SimulatedSnapshots(Clock clock) {
+        this.clock = clock;
     }
 
     Outcome save(String file, long revision, List<Alarm> alarms) {
@@ -28,7 +29,7 @@ final class SimulatedSnapshots {
             return new Outcome.Refused("There is a snapshot " + file + " already, and I overwrite none.");
         }
         var sha256 = Fingerprint.sha256("snapshot of revision " + revision + (alarms.isEmpty() ? "" : alarms));
-        kept.put(file, new Snapshot(changeLog.now(), "snapshots/" + file, BYTES, sha256, revision, alarms));
+        kept.put(file, new Snapshot(clock.now(), "snapshots/" + file, BYTES, sha256, revision, alarms));
         return new Outcome.Done(List.of("saved " + file));
     }
 

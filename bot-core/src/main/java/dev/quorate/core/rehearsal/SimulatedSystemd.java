@@ -1,6 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Genesis;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
 import java.util.Arrays;
@@ -160,7 +161,8 @@ final class SimulatedSystemd {
     static List<Genesis.Founder> founders(String initialCluster) {
         return Arrays.stream(initialCluster.split(",", -1))
                 .map(seat -> seat.split("=", 2))
-                .map(seat -> new Genesis.Founder(seat[0], List.of(ChangeLogCodec.url(seat[1]))))
+                .map(seat ->
+                        new Genesis.Founder(seat[0], List.of(Url.parse(seat[1]).orElseThrow())))
                 .toList();
     }
 

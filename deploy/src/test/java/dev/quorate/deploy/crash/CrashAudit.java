@@ -42,7 +42,8 @@ final class CrashAudit {
 
     List<String> wrongs() throws IOException {
         var entries = folder.entries();
-        var cluster = folder.cluster(new SettableClock(folder.after(SOON, entries)));
+        var cluster =
+                folder.cluster(new SettableClock(folder.after(SOON, entries))).simulated();
         // A look applies any action that was in flight when the last bot ended.
         cluster.look(cluster.inventory(List.of()).endpoints().getFirst(), SOON);
         record(entries);

@@ -16,14 +16,14 @@ import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.deploy.kept.KeptCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Both ports of a cluster whose actions take time. It halts after a change, before the bot learns of it.
-record HaltingCluster(SimulatedCluster cluster, SettableClock clock, Halts halts) implements EtcdPort, HostPort {
+record HaltingCluster(KeptCluster.Ports cluster, SettableClock clock, Halts halts) implements EtcdPort, HostPort {
     private static final Duration COST = Duration.ofMillis(300);
 
     @Override

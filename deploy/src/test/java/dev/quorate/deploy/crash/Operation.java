@@ -1,8 +1,8 @@
 package dev.quorate.deploy.crash;
 
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
+import dev.quorate.deploy.kept.KeptCluster;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -71,19 +71,20 @@ enum Operation {
         return "10.0.1." + host;
     }
 
-    void inject(SimulatedCluster cluster) {
+    void inject(KeptCluster cluster) {
         Arrays.stream(past.split(", ", -1)).filter(blow -> !blow.isEmpty()).forEach(blow -> inject(cluster, blow));
     }
 
-    private static void inject(SimulatedCluster cluster, String blow) {
+    private static void inject(KeptCluster cluster, String blow) {
         var words = blow.split(" ", 2);
         var number = Integer.parseInt(words[1]);
         switch (words[0]) {
             case "kill" -> cluster.kill(number);
             case "wipe" -> cluster.wipe(number);
             case "save" -> {
-                var endpoint = cluster.inventory(List.of()).endpoints().get(number - 1);
-                var _ = cluster.call(new EtcdCall.Save("kept-before.db"), endpoint, SOON);
+                var endpoint =
+                        cluster.simulated().inventory(List.of()).endpoints().get(number - 1);
+                var _ = cluster.ports().call(new EtcdCall.Save("kept-before.db"), endpoint, SOON);
             }
             default -> throw new IllegalArgumentException(blow);
         }

@@ -16,6 +16,7 @@ import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
+import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.Runbooks;
 import java.nio.file.Files;
@@ -40,14 +41,21 @@ final class RehearsedBot {
     private final Engine engine;
     private final Operation incident;
 
-    private RehearsedBot(Operation incident, Halts halts, HaltingJournal journal, Store store, HaltingCluster cluster) {
+    private RehearsedBot(
+            Operation incident,
+            Halts halts,
+            HaltingJournal journal,
+            Store store,
+            KeptCluster kept,
+            SettableClock clock) {
+        var cluster = new HaltingCluster(kept.ports(), clock, halts);
         this.incident = incident;
         this.halts = halts;
         this.journal = journal;
         var one = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, true);
         engine = new Engine(new Parts(
-                List.of(new Watched(cluster.cluster().inventory(List.of("console:ops")), cluster, cluster)),
+                List.of(new Watched(kept.simulated().inventory(List.of("console:ops")), cluster, cluster)),
                 Runbooks.all(),
                 new Policy(Map.of(Risk.CHANGING, one, Risk.DESTRUCTIVE, one, Risk.DISASTER, two)),
                 new Roster(Map.of(
@@ -55,10 +63,10 @@ final class RehearsedBot {
                         new Account("unix", "bob"), new Person("bob", Set.of("etcd-oncall")),
                         new Account("unix", "carol"), new Person("carol", Set.of("etcd-oncall")))),
                 new Store(journal, store.outbox(), store.inbox(), store.disk()),
-                cluster.clock()));
+                clock));
         engine.connect(List.of(chat));
         halts.onPark(this::park);
-        halts.onLate(() -> cluster.cluster().inject(SimulatedCluster.Failure.LATE));
+        halts.onLate(() -> kept.inject(SimulatedCluster.Failure.LATE));
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -73,13 +81,7 @@ final class RehearsedBot {
             if (isNew) {
                 incident.inject(cluster);
             }
-            new RehearsedBot(
-                            incident,
-                            halts,
-                            new HaltingJournal(record, halts),
-                            record.store(),
-                            new HaltingCluster(cluster, clock, halts))
-                    .live();
+            new RehearsedBot(incident, halts, new HaltingJournal(record, halts), record.store(), cluster, clock).live();
         }
         Runtime.getRuntime().exit(0);
     }

@@ -3,8 +3,8 @@ package dev.quorate.deploy.crash;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
-import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Entry;
+import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +31,8 @@ record StateFolder(Path path, Operation incident) {
         return path.resolve("stderr.txt");
     }
 
-    SimulatedCluster cluster(Clock clock) throws IOException {
-        return SimulatedCluster.keptIn(world(), NAME, incident.size(), clock);
+    KeptCluster cluster(Clock clock) throws IOException {
+        return KeptCluster.in(world(), NAME, incident.size(), clock);
     }
 
     /// The events of the newest run; none where nothing was ever written.

@@ -1,7 +1,6 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.slack.fake.Waiting;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Shared;
@@ -11,7 +10,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
-import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.wiring.Access;
@@ -63,8 +62,8 @@ final class LeaderProcess implements AutoCloseable {
     public static void main(String[] arguments) throws Exception {
         var orders = System.out;
         System.setOut(System.err);
-        var cluster = SimulatedCluster.keptIn(
-                Path.of(arguments[2]), new ClusterName("lab"), new SimulatedCluster.Size(3, 0, 0), new SystemClock());
+        var cluster = KeptCluster.ofThree(Path.of(arguments[2]), "lab", new SystemClock())
+                .ports();
         var etcd = new Stalling(cluster, orders);
         var ports = new Access.Ports(etcd, cluster, List.of());
         var choices = new Choices("10s", "\"console:ops\"", "");
@@ -92,7 +91,7 @@ final class LeaderProcess implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    private record Stalling(SimulatedCluster cluster, PrintStream orders) implements EtcdPort {
+    private record Stalling(EtcdPort cluster, PrintStream orders) implements EtcdPort {
         @Override
         public EndpointView look(Url endpoint, Duration deadline) {
             return cluster.look(endpoint, deadline);

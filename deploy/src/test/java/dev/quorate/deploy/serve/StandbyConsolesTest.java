@@ -8,6 +8,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
+import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.serve.ServedBot.Choices;
 import dev.quorate.deploy.serve.ServedBot.Said;
@@ -149,14 +150,13 @@ final class StandbyConsolesTest {
                 .isEqualTo(RunState.DONE);
     }
 
-    private static SimulatedCluster kept(Path world) throws IOException {
-        return SimulatedCluster.keptIn(
-                world, new ClusterName("lab"), new SimulatedCluster.Size(3, 0, 0), new SystemClock());
+    private static KeptCluster kept(Path world) throws IOException {
+        return KeptCluster.ofThree(world, "lab", new SystemClock());
     }
 
     private static Access.Ports ports(Path world) {
         try {
-            var known = kept(world);
+            var known = kept(world).ports();
             return new Access.Ports(known, known, List.of());
         } catch (IOException e) {
             throw new AssertionError(e);

@@ -3,7 +3,6 @@ package dev.quorate.deploy.store;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
 import dev.quorate.core.observe.Watched;
@@ -15,8 +14,8 @@ import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunId;
+import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.runbooks.Runbooks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,9 +71,9 @@ final class ReleasedStore {
 
     private static Watched watched(String release, Path folder, String name, Clock clock) throws IOException {
         var world = Files.write(folder.resolve(name + ".txt"), bytes(release, name + ".txt"));
-        var cluster = SimulatedCluster.keptIn(world, new ClusterName(name), new SimulatedCluster.Size(3, 0, 0), clock);
+        var cluster = KeptCluster.ofThree(world, name, clock);
         var slack = "slack:C0" + name.toUpperCase(Locale.ROOT).replace("-", "");
-        return new Watched(cluster.inventory(List.of("console:" + name, slack)), cluster, cluster);
+        return cluster.watched(List.of("console:" + name, slack));
     }
 
     private static Roster people() {

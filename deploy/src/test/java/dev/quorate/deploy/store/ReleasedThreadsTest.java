@@ -26,9 +26,9 @@ import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
-import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.journal.SqliteJournal;
 import dev.quorate.runbooks.Runbooks;
 import java.io.IOException;
@@ -179,9 +179,8 @@ final class ReleasedThreadsTest {
     }
 
     private Watched watched(String name) throws IOException {
-        var cluster = SimulatedCluster.keptIn(
-                unpacked(name + ".txt", name), new ClusterName(name), new SimulatedCluster.Size(3, 0, 0), clock);
-        return new Watched(cluster.inventory(List.of("slack:" + IN_SLACK, "discord:" + IN_DISCORD)), cluster, cluster);
+        var cluster = KeptCluster.ofThree(unpacked(name + ".txt", name), name, clock);
+        return cluster.watched(List.of("slack:" + IN_SLACK, "discord:" + IN_DISCORD));
     }
 
     private RemoteChat.Needs needs(Store store, Engine engine) {

@@ -1,4 +1,4 @@
-package dev.quorate.core.rehearsal;
+package dev.quorate.deploy.kept;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

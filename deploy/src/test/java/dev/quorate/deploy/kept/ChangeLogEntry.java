@@ -1,4 +1,4 @@
-package dev.quorate.core.rehearsal;
+package dev.quorate.deploy.kept;
 
 import java.time.Instant;
 import java.util.Arrays;

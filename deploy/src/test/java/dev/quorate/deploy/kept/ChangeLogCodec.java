@@ -1,7 +1,6 @@
-package dev.quorate.core.rehearsal;
+package dev.quorate.deploy.kept;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
@@ -133,14 +132,6 @@ final class ChangeLogCodec {
                         Long.parseLong(words.get(10)));
             default -> throw new IllegalArgumentException("no act on a host: " + words);
         };
-    }
-
-    static List<String> of(Alarm alarm) {
-        return List.of(alarm.member().hex(), alarm.kind().name());
-    }
-
-    static Alarm alarm(List<String> words) {
-        return new Alarm(MemberId.parse(words.getFirst()).orElse(MemberId.NOBODY), Alarm.Kind.valueOf(words.get(1)));
     }
 
     static Url url(String text) {
