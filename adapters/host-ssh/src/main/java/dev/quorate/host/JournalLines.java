@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.redaction.KeyBlocks;
 import dev.quorate.core.redaction.Redaction;
-import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.GapMarker;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -84,14 +84,14 @@ final class JournalLines {
         if (ContainerLog.isOne(line)) {
             file.take(line, Instant.EPOCH.plus(from, ChronoUnit.MICROS))
                     .map(redaction::next)
-                    .map(Remark::ofHost)
+                    .map(GapMarker::ofHost)
                     .ifPresent(sink);
             return;
         }
         try {
             entry(JSON.readTree(line));
         } catch (JsonProcessingException e) {
-            sink.accept(Remark.of("an entry of the journal that cannot be read"));
+            sink.accept(GapMarker.of("an entry of the journal that cannot be read"));
         }
     }
 
@@ -110,15 +110,15 @@ final class JournalLines {
             if (isThere) {
                 return;
             }
-            sink.accept(Remark.of(Cursor.between(lost, reached)));
+            sink.accept(GapMarker.of(Cursor.between(lost, reached)));
         }
         if (isSuppression(entry)) {
-            sink.accept(Remark.of(entry.path(DROPPED).asText() + SUPPRESSED));
+            sink.accept(GapMarker.of(entry.path(DROPPED).asText() + SUPPRESSED));
         } else {
             message(entry.path("MESSAGE"))
                     .lines()
                     .map(redaction::next)
-                    .map(Remark::ofHost)
+                    .map(GapMarker::ofHost)
                     .forEach(sink);
         }
         if (ScriptArguments.isCursor(reached)) {

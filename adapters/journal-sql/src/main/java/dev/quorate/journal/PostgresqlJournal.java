@@ -68,8 +68,8 @@ public final class PostgresqlJournal extends SqlJournal {
         return tables;
     }
 
-    private AccessGuard accessGuard() {
-        return new AccessGuard() {
+    private DatabaseAccess accessGuard() {
+        return new DatabaseAccess() {
             @Override
             public <T> T queryQuietly(Supplier<T> question) {
                 refuseIfClosed();

@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Jdbi;
 
-/// All tables of a record, accessed through a `AccessGuard`. The code is the same for every database.
+/// All tables of a record, accessed through a `DatabaseAccess`. The code is the same for every database.
 final class RecordTables implements Journal {
     private final Jdbi database;
     private final Signatures signatures;
-    private final AccessGuard guard;
+    private final DatabaseAccess guard;
     private final RunTables runs;
     private final OutboxTables outboxEntries;
     private final DeliveryTable deliveries;
@@ -28,7 +28,7 @@ final class RecordTables implements Journal {
     /// The position up to which the record has been checked for events that no bot wrote.
     private long watched;
 
-    RecordTables(Jdbi database, Signatures signatures, AccessGuard guard) {
+    RecordTables(Jdbi database, Signatures signatures, DatabaseAccess guard) {
         this.database = database;
         this.signatures = signatures;
         this.guard = guard;

@@ -122,8 +122,8 @@ public final class SqliteJournal extends SqlJournal {
         return tables;
     }
 
-    private AccessGuard accessGuard() {
-        return new AccessGuard() {
+    private DatabaseAccess accessGuard() {
+        return new DatabaseAccess() {
             @Override
             public <T> T asked(Supplier<T> question) {
                 if (pool.isClosed()) {

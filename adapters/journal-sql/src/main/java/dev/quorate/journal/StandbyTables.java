@@ -35,8 +35,8 @@ final class StandbyTables {
         <T> T written(Supplier<T> change);
     }
 
-    private AccessGuard accessGuard(Written way) {
-        return new AccessGuard() {
+    private DatabaseAccess accessGuard(Written way) {
+        return new DatabaseAccess() {
             @Override
             public <T> T asked(Supplier<T> question) {
                 return PostgresqlFault.told(address, question);

@@ -24,7 +24,7 @@ final class StartedDeliveries {
         }
     }
 
-    /// Returns true for a delivery that is too old to be remembered, too.
+    /// True if the delivery was started, or is too old to tell.
     synchronized boolean has(DeliveryRow row) {
         return numbers.contains(row.number()) || isForgotten(row);
     }

@@ -5,8 +5,8 @@ import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Outbox.OutboxEntry;
+import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Remark;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.Slice;
 import java.time.Instant;
@@ -47,7 +47,7 @@ final class HostLog {
     /// Whether the live log is up to date.
     boolean isShown;
 
-    /// Whether the live log is final, or there is none.
+    /// True when no more edits are due.
     boolean isFinished;
 
     Instant notBefore = Instant.MIN;
@@ -89,7 +89,7 @@ final class HostLog {
         last.addLast(line);
         if (last.size() > SHOWN) {
             var hidden = last.removeFirst();
-            if (Remark.is(hidden) && remarks.size() < MOST_REMARKS) {
+            if (GapMarker.is(hidden) && remarks.size() < MOST_REMARKS) {
                 remarks.add(hidden);
             } else if (errors.size() < MOST_REMARKS && HostOutput.isError(hidden)) {
                 errors.putIfAbsent(HostOutput.kind(hidden), hidden);
@@ -137,7 +137,7 @@ final class HostLog {
         some.addAll(errors.values());
         some.addAll(remarks);
         if (left > 0) {
-            some.add(Remark.of(left + " lines came that were not kept; read them on the host"));
+            some.add(GapMarker.of(left + " lines came that were not kept; read them on the host"));
         }
         some.addAll(last);
         return List.copyOf(some);

@@ -34,7 +34,7 @@ final class UploadBackoff {
         return failures > 0;
     }
 
-    /// Whether the chat takes no files though it answers. The sender repeats an upload only after another call worked.
+    /// True if uploads fail while other calls succeed. The sender repeats an upload only after another call worked.
     boolean isBlocked(Instant now) {
         return failures >= BLOCKED_AFTER && now.isBefore(until);
     }

@@ -2,7 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Spool;
-import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Slice;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -39,7 +39,7 @@ final class Overflow implements AutoCloseable {
         last.addLast(escaped);
         if (last.size() > SHOWN) {
             var hidden = last.removeFirst();
-            if (Remark.is(hidden) && remarks.size() < MOST_REMARKS) {
+            if (GapMarker.is(hidden) && remarks.size() < MOST_REMARKS) {
                 remarks.add(hidden);
             }
         }

@@ -1,6 +1,6 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.GapMarker;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
 /// to the others. It looks like a fault but is harmless, so we add a remark after the first and some later ones.
 final class PublishErrors {
     static final String NO_FAULT =
-            Remark.of("no fault: etcd says this every few seconds until it has all of the database");
+            GapMarker.of("no fault: etcd says this every few seconds until it has all of the database");
 
     /// This interval keeps one remark among the lines that are shown while the step runs.
     private static final int BETWEEN = 10;

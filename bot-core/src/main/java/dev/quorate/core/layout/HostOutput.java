@@ -3,7 +3,7 @@ package dev.quorate.core.layout;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.GapMarker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class HostOutput {
         var errors = grouped(some.stream().filter(HostOutput::isError).toList());
         shown.addAll(errors.stream().limit(MOST_ERRORS).toList());
         var others = grouped(some.reversed().stream()
-                        .filter(line -> !isError(line) && !Remark.is(line))
+                        .filter(line -> !isError(line) && !GapMarker.is(line))
                         .toList())
                 .reversed();
         var hasErrors = !errors.isEmpty();
@@ -84,7 +84,7 @@ public final class HostOutput {
     /// Returns the remarks about missing output, which must be visible even if the lines around them are omitted.
     private static List<Line> remarks(List<String> some) {
         return some.stream()
-                .filter(Remark::is)
+                .filter(GapMarker::is)
                 .limit(MOST_REMARKS)
                 .map(HostOutput::gutter)
                 .toList();

@@ -3,8 +3,8 @@ package dev.quorate.core.notice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.Remark;
 import dev.quorate.core.run.RunEvent;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,8 @@ public final class LogQuote {
     static Optional<String> of(Address host, List<String> lines) {
         return KINDS.stream()
                 .flatMap(kind -> lines.reversed().stream()
-                        .filter(line -> !Remark.is(line) && kind.matcher(line).find()))
+                        .filter(line ->
+                                !GapMarker.is(line) && kind.matcher(line).find()))
                 .findFirst()
                 .map(line -> " The log on " + host + " says: \"" + asText(gist(line)) + "\".");
     }

@@ -36,7 +36,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Simulates a whole cluster without a network: n hosts with as much of systemd and etcd as a member replacement
 /// needs. It implements both ports and passes their contracts. It records every changing action and the worst moment

@@ -4,7 +4,7 @@ import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.GapMarker;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -59,7 +59,7 @@ final class PlainRendering implements Rendering<String> {
 
     @Override
     public String excerpt(Notice.HostLines about, List<String> some, long total) {
-        var remarks = some.stream().filter(Remark::is).collect(Collectors.joining("\n"));
+        var remarks = some.stream().filter(GapMarker::is).collect(Collectors.joining("\n"));
         return words(
                 "excerpt of " + about.mark() + ", " + total + " lines" + (remarks.isEmpty() ? "" : "\n" + remarks));
     }

@@ -10,7 +10,7 @@ import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.Spool;
-import dev.quorate.core.run.Remark;
+import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Slice;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class HostLogBatchesTest {
     @Test
     void what_is_missing_in_a_flood_is_told_with_its_count() {
         say(0, SHARE);
-        voice.line.accept(Remark.of("4711 lines were suppressed"));
+        voice.line.accept(GapMarker.of("4711 lines were suppressed"));
         say(SHARE, 3_000);
         var last = listening.take().beyond().orElseThrow().last();
         assertThat(last).hasSize(21).startsWith("[quorate: 4711 lines were suppressed]", "line 2980");

@@ -15,44 +15,44 @@ import java.util.List;
 final class ChatFindings {
     private ChatFindings() {}
 
-    static List<Finding> of(Configuration configuration) {
-        var findings = new ArrayList<Finding>();
+    static List<CheckLine> of(Configuration configuration) {
+        var findings = new ArrayList<CheckLine>();
         configuration.chats().console().ifPresent(console -> findings.addAll(console(console, configuration)));
         return findings;
     }
 
-    private static List<Finding> console(Console console, Configuration configuration) {
-        var findings = new ArrayList<Finding>();
+    private static List<CheckLine> console(Console console, Configuration configuration) {
+        var findings = new ArrayList<CheckLine>();
         findings.add(socket(console.socket()));
         if (!configuration.people().hasAccountsOn("unix")) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     "console: nobody under people has a unix account",
                     "write unix: LOGIN for each person who should use it"));
         }
         if (console.allowAs()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     "console: allow-as lets root speak as any person, so two people may be one",
                     "remove allow-as outside of drills"));
         }
         return findings;
     }
 
-    private static Finding socket(Path socket) {
+    private static CheckLine socket(Path socket) {
         var name = "console " + socket;
         var folder = existingAbove(socket);
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
-            return Finding.fail(
+            return CheckLine.fail(
                     name + ": " + folder + " is not a directory that " + System.getProperty("user.name") + " can write",
                     "create it for that user, or change chats.console.socket");
         }
         if (!folder.equals(socket.getParent())) {
-            return Finding.warn(
+            return CheckLine.warn(
                     name + ": " + socket.getParent() + " is not there; the one that `serve` makes is open to "
                             + System.getProperty("user.name") + "'s own group only",
                     "make it for a group that has everybody under people: `install -d -m 0750 -g GROUP "
                             + socket.getParent() + "`");
         }
-        return Finding.ok(name + ": "
+        return CheckLine.ok(name + ": "
                 + (answers(socket) ? "a bot listens" : "no bot listens yet")
                 + "; open to the group " + group(folder));
     }

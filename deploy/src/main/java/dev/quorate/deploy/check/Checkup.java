@@ -45,14 +45,14 @@ public final class Checkup {
     }
 
     /// One check in progress.
-    private record Part(String name, Future<List<Finding>> running) {}
+    private record Part(String name, Future<List<CheckLine>> running) {}
 
-    public List<Finding> findings() throws InterruptedException {
+    public List<CheckLine> findings() throws InterruptedException {
         return findings(_ -> {}, Optional.empty());
     }
 
     /// `progress` receives the number of finished clusters. Each is drilled while its connections are still open.
-    public List<Finding> findings(IntConsumer progress, Optional<Drills> drills) throws InterruptedException {
+    public List<CheckLine> findings(IntConsumer progress, Optional<Drills> drills) throws InterruptedException {
         var executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
             var chats =
@@ -105,7 +105,7 @@ public final class Checkup {
         return parts;
     }
 
-    private List<Finding> endpoints(ExecutorService executor, ConnectedCluster connected, Lineage lineage)
+    private List<CheckLine> endpoints(ExecutorService executor, ConnectedCluster connected, Lineage lineage)
             throws ExecutionException, InterruptedException {
         var looks = new ArrayList<Future<EndpointView>>();
         for (Url endpoint : connected.inventory().endpoints()) {
@@ -120,34 +120,34 @@ public final class Checkup {
                 .of(views);
     }
 
-    private List<Finding> host(ConnectedCluster connected, Address host) {
+    private List<CheckLine> host(ConnectedCluster connected, Address host) {
         var view = connected.hosts().look(host, Optional.empty(), deadline);
         return new HostFindings(connected.inventory().name()).of(view);
     }
 
-    private List<Finding> awaited(List<Part> parts) throws InterruptedException {
+    private List<CheckLine> awaited(List<Part> parts) throws InterruptedException {
         return awaited(parts, deadline.plus(GRACE));
     }
 
-    private List<Finding> awaited(List<Part> parts, Duration within) throws InterruptedException {
+    private List<CheckLine> awaited(List<Part> parts, Duration within) throws InterruptedException {
         var end = System.nanoTime() + within.toNanos();
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         for (var part : parts) {
             findings.addAll(awaited(part, Duration.ofNanos(Math.max(0, end - System.nanoTime())), within));
         }
         return findings;
     }
 
-    private List<Finding> awaited(Part part, Duration left, Duration within) throws InterruptedException {
+    private List<CheckLine> awaited(Part part, Duration left, Duration within) throws InterruptedException {
         try {
             return part.running().get(left.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            return List.of(Finding.fail(
+            return List.of(CheckLine.fail(
                     part.name() + ": no answer within " + within.toSeconds() + " s",
                     "check the network on the way, then run the check again"));
         } catch (ExecutionException e) {
             LOG.debug("{} could not be tried", part.name(), e);
-            return List.of(Finding.fail(
+            return List.of(CheckLine.fail(
                     part.name() + ": could not be tried; this is a fault of Quorate",
                     "run again with QUORATE_LOG=debug and report what it prints"));
         }

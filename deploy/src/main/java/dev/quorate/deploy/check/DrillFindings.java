@@ -12,29 +12,29 @@ import java.util.stream.Collectors;
 /// Puts a fire drill into one line for each repair. A repair that Quorate is configured to do and could not finish is a
 /// failure. One that this set-up leaves to people, or that could not be tried in full, is a warning. Pure.
 record DrillFindings(ClusterState seen) {
-    List<Finding> of(FireDrill.Result result) {
+    List<CheckLine> of(FireDrill.Result result) {
         return switch (result) {
             case FireDrill.Managed(var manager) ->
-                List.of(Finding.warn(
+                List.of(CheckLine.warn(
                         about("no repair was tried, because " + manager.word() + " manages the members"),
                         "practice the repairs in the manual of " + manager.word()));
             case FireDrill.NoLogin _ ->
-                List.of(Finding.warn(
+                List.of(CheckLine.warn(
                         about("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
                                 + " you"),
                         "add `ssh` if Quorate should run them"));
             case FireDrill.NoQuorum _ ->
-                List.of(Finding.warn(
+                List.of(CheckLine.warn(
                         about("no repair was tried, because the members cannot be listed"),
                         "run `quorate health " + seen.name() + "`"));
             case FireDrill.Refused(var refusal) ->
-                List.of(Finding.fail(about("every plan would be refused. " + refusal.why()), refusal.instead()));
+                List.of(CheckLine.fail(about("every plan would be refused. " + refusal.why()), refusal.instead()));
             case FireDrill.Tried tried -> tried(tried);
         };
     }
 
-    private List<Finding> tried(FireDrill.Tried tried) {
-        var findings = new ArrayList<Finding>();
+    private List<CheckLine> tried(FireDrill.Tried tried) {
+        var findings = new ArrayList<CheckLine>();
         var voters = tried.health().voters().size();
         for (var repair : Repair.values()) {
             var cases =
@@ -42,21 +42,21 @@ record DrillFindings(ClusterState seen) {
             if (!cases.isEmpty()) {
                 findings.add(finding(repair, cases));
             } else if (repair == Repair.REPLACE) {
-                findings.add(Finding.warn(
+                findings.add(CheckLine.warn(
                         about("`replace member` needs three voters; with " + voters
                                 + ", one failure stops the cluster"),
                         "add members, or count on `recover cluster` and `restore cluster`"));
             }
         }
         if (tried.health().healthyVoters().size() < voters) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     about("the drill is not complete while a voter is down"),
                     "run `quorate health " + seen.name() + "`"));
         }
         return findings;
     }
 
-    private Finding finding(Repair repair, List<Case> cases) {
+    private CheckLine finding(Repair repair, List<Case> cases) {
         var all = new Readiness(
                 cases.stream()
                         .flatMap(one -> one.readiness().obstacles().stream())
@@ -68,16 +68,16 @@ record DrillFindings(ClusterState seen) {
         if (!all.isReady()) {
             var failing =
                     cases.stream().filter(one -> !one.readiness().isReady()).toList();
-            return Finding.fail(about(would(repair, "not work", failing) + ". " + all.causes()), all.cures());
+            return CheckLine.fail(about(would(repair, "not work", failing) + ". " + all.causes()), all.cures());
         }
         if (repair == Repair.RESTORE && seen.snapshot().isEmpty()) {
-            return Finding.warn(
+            return CheckLine.warn(
                     about("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
                     "say `save snapshot` in a room of " + seen.name());
         }
         return all.untried().isEmpty()
-                ? Finding.ok(about(would(repair, "work", cases)))
-                : Finding.warn(
+                ? CheckLine.ok(about(would(repair, "work", cases)))
+                : CheckLine.warn(
                         about(would(repair, "probably work", cases) + ". "
                                 + all.untried().getFirst()),
                         "try that by hand");

@@ -64,7 +64,7 @@ public final class Drills {
         return lineages.getOrDefault(cluster, Lineage.UNKNOWN);
     }
 
-    public List<Finding> of(ConnectedCluster connected) throws InterruptedException {
+    public List<CheckLine> of(ConnectedCluster connected) throws InterruptedException {
         var cluster = connected.watched(resolver);
         var seen = drill.look(cluster);
         looked.put(seen.name(), new Overlaps.Looked(cluster, Overlaps.entry(cluster, seen)));
@@ -72,14 +72,14 @@ public final class Drills {
                 .with(Set.of(Detail.ALL_STORED_DATA, Detail.VITALS), seen)
                 .with(lineage(seen.name()));
         return Stream.concat(
-                        Findings.in(examined).stream().map(cause -> Finding.of(seen.name(), cause)),
+                        Findings.in(examined).stream().map(cause -> CheckLine.of(seen.name(), cause)),
                         new DrillFindings(seen)
                                 .of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))).stream())
                 .toList();
     }
 
     /// Compares the clusters that have been drilled.
-    public List<Finding> doubles() throws InterruptedException {
+    public List<CheckLine> doubles() throws InterruptedException {
         var all = configuration.clusters().stream()
                 .flatMap(cluster ->
                         Stream.ofNullable(looked.get(cluster.inventory().name())))
@@ -87,12 +87,12 @@ public final class Drills {
         return overlaps.among(all).stream().map(Drills::finding).toList();
     }
 
-    private static Finding finding(Overlaps.Pair pair) {
+    private static CheckLine finding(Overlaps.Pair pair) {
         return pair.overlap() instanceof Overlap.Same(var why)
-                ? Finding.fail(
+                ? CheckLine.fail(
                         "cluster " + pair.later() + ": it is the same etcd as " + pair.earlier() + "; " + why,
                         "keep one entry, with the rooms of both; or correct the endpoints")
-                : Finding.warn(
+                : CheckLine.warn(
                         "cluster " + pair.later() + ": I cannot tell it from " + pair.earlier()
                                 + ", which has the same id, leader and revision, so they run one after the other",
                         "if they are one etcd, keep one entry; if not, `ssh` for both tells them apart");

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /// - `pinned`: the cluster ID from the configuration, if it has one
 /// - `lineage`: the ids that the record connects with it
 record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage lineage) {
-    List<Finding> of(List<EndpointView> views) {
-        var findings = new ArrayList<Finding>();
+    List<CheckLine> of(List<EndpointView> views) {
+        var findings = new ArrayList<CheckLine>();
         views.forEach(view -> findings.addAll(alone(view)));
         var answered = views.stream()
                 .filter(Answered.class::isInstance)
@@ -38,33 +38,33 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
         return findings;
     }
 
-    private List<Finding> alone(EndpointView view) {
+    private List<CheckLine> alone(EndpointView view) {
         return switch (view) {
             case Answered answered -> answered(answered);
             case Silent(var endpoint, _, _, var why) ->
-                List.of(Finding.fail(name(endpoint.toString()) + ": " + why, "`quorate diagnose` says why"));
+                List.of(CheckLine.fail(name(endpoint.toString()) + ": " + why, "`quorate diagnose` says why"));
         };
     }
 
-    private List<Finding> answered(Answered view) {
+    private List<CheckLine> answered(Answered view) {
         var status = view.status();
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         var what = name(view.endpoint().toString()) + ": member " + status.memberId() + ", etcd " + status.version();
         findings.add(
                 switch (view.reading()) {
                     case Current(var revision, var members, _) ->
-                        Finding.ok(what + ", revision " + revision + ", " + members.size() + " members, "
+                        CheckLine.ok(what + ", revision " + revision + ", " + members.size() + " members, "
                                 + view.evidence().took().toMillis() + " ms");
                     case NotCurrent(var why, _) ->
                         status.learner()
-                                ? Finding.warn(what + ", a learner: " + why, "promote it or remove it")
-                                : Finding.fail(what + ": " + why, "`quorate diagnose` says why");
+                                ? CheckLine.warn(what + ", a learner: " + why, "promote it or remove it")
+                                : CheckLine.fail(what + ": " + why, "`quorate diagnose` says why");
                 });
 
         return findings;
     }
 
-    private List<Finding> oneCluster(List<Answered> answered) {
+    private List<CheckLine> oneCluster(List<Answered> answered) {
         var byId = new TreeMap<String, List<String>>();
         for (var view : answered) {
             byId.computeIfAbsent(view.status().clusterId().hex(), _ -> new ArrayList<>())
@@ -74,28 +74,29 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
             case 0 -> List.of();
             case 1 -> List.of(id(answered.getFirst().status().clusterId()));
             default ->
-                List.of(Finding.fail(
+                List.of(CheckLine.fail(
                         "cluster " + cluster + ": its endpoints belong to different clusters: " + byId,
                         "name the endpoints of one cluster only"));
         };
     }
 
-    private Finding id(ClusterId seen) {
+    private CheckLine id(ClusterId seen) {
         var later = lineage.current().filter(id -> lineage.own().contains(seen) && lineage.supersedes(id, seen));
         if (later.isPresent()) {
-            return Finding.warn(
+            return CheckLine.warn(
                     "cluster " + cluster + ": it answers as " + seen + ", the id that it had before it was restored as "
                             + later.get(),
                     "it may have lost its data; ask `health` in a room of " + cluster);
         }
         return pinned.filter(id -> !id.equals(seen) && !lineage.own().contains(seen))
-                .map(id -> Finding.fail(
+                .map(id -> CheckLine.fail(
                         "cluster " + cluster + ": it answers as " + seen + ", and the configuration pins " + id,
                         "correct the endpoints, or cluster-id if the cluster was rebuilt"))
-                .orElseGet(() -> Finding.ok("cluster " + cluster + ": id " + seen + " at every endpoint that answers"));
+                .orElseGet(
+                        () -> CheckLine.ok("cluster " + cluster + ": id " + seen + " at every endpoint that answers"));
     }
 
-    private List<Finding> sameMember(List<Answered> answered) {
+    private List<CheckLine> sameMember(List<Answered> answered) {
         var byMember = new TreeMap<String, List<String>>();
         for (var view : answered) {
             byMember.computeIfAbsent(view.status().memberId().hex(), _ -> new ArrayList<>())
@@ -103,7 +104,7 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
         }
         return byMember.entrySet().stream()
                 .filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> Finding.warn(
+                .map(entry -> CheckLine.warn(
                         "cluster " + cluster + ": " + String.join(" and ", entry.getValue()) + " are the same member "
                                 + entry.getKey(),
                         "name each member by one endpoint"))
@@ -112,14 +113,14 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
 
     /// Warns of a release that would spoil a repair. Those with bugs that strike at any time are findings of the
     /// diagnosis.
-    private List<Finding> versions(List<Answered> answered) {
+    private List<CheckLine> versions(List<Answered> answered) {
         return answered.stream()
                 .map(view -> view.status().version())
                 .distinct()
                 .sorted()
                 .flatMap(version -> Stream.of(VersionEffect.PROMOTION_NOT_SAVED)
                         .filter(row -> row.in(version))
-                        .map(row -> Finding.warn(
+                        .map(row -> CheckLine.warn(
                                 "cluster " + cluster + ": etcd " + version + " " + row.effect() + " (" + row.source()
                                         + ")",
                                 row.remedy())))
@@ -127,7 +128,7 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
     }
 
     /// Warns about members that match no endpoint, because the bot would consider them down.
-    private List<Finding> unnamedMembers(List<Answered> answered) {
+    private List<CheckLine> unnamedMembers(List<Answered> answered) {
         var named = answered.stream().map(view -> view.status().memberId()).toList();
         return answered.stream()
                 .map(Answered::reading)
@@ -140,8 +141,8 @@ record EndpointFindings(ClusterName cluster, Optional<ClusterId> pinned, Lineage
                 .toList();
     }
 
-    private Finding unnamed(Member member) {
-        return Finding.warn(
+    private CheckLine unnamed(Member member) {
+        return CheckLine.warn(
                 "cluster " + cluster + ": member " + member.id() + " at " + member.where()
                         + " answers at none of the endpoints",
                 "add its client URL to clusters." + cluster + ".endpoints; without it the member counts as down");

@@ -22,33 +22,34 @@ record HostFindings(ClusterName cluster) {
     private static final Duration MOST_SKEW = Duration.ofSeconds(2);
     private static final long LITTLE_SPACE = 1L << 30;
 
-    List<Finding> of(HostView view) {
+    List<CheckLine> of(HostView view) {
         var name = "host " + view.address() + " of " + cluster;
         return switch (view) {
             case Unreached(_, _, var obstacle, var why, _)
-            when obstacle == HostView.Obstacle.NOT_CONFIGURED -> List.of(Finding.ok(name + ": not looked at, " + why));
+            when obstacle == HostView.Obstacle.NOT_CONFIGURED ->
+                List.of(CheckLine.ok(name + ": not looked at, " + why));
             case Unreached(_, _, _, var why, var instead) ->
-                List.of(Finding.fail(name + ": " + why, instead));
+                List.of(CheckLine.fail(name + ": " + why, instead));
             case Reached(_, var evidence, var facts) ->
                 reached(name, facts, evidence.took().toMillis());
         };
     }
 
-    private static List<Finding> reached(String name, Facts facts, long millis) {
-        var findings = new ArrayList<Finding>();
+    private static List<CheckLine> reached(String name, Facts facts, long millis) {
+        var findings = new ArrayList<CheckLine>();
         findings.add(owner(name, facts, millis));
         if (facts.skew().abs().compareTo(MOST_SKEW) > 0) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     name + ": its clock is " + seconds(facts.skew()) + " off ours",
                     "let time synchronization run on both; leases and times in the record depend on it"));
         }
         if (facts.data().isPresent() && facts.freeBytes() < LITTLE_SPACE) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     name + ": " + (facts.freeBytes() >> 20) + " MiB free for the data directory",
                     "make room; a new member copies the whole store"));
         }
         if (facts.owner() instanceof Unit && facts.restorer().isEmpty()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     name + ": no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or /opt/bin",
                     "put the one of its etcd's version there; `restore cluster` needs it"));
         }
@@ -58,16 +59,16 @@ record HostFindings(ClusterName cluster) {
         return findings;
     }
 
-    private static Finding owner(String name, Facts facts, long millis) {
+    private static CheckLine owner(String name, Facts facts, long millis) {
         return switch (facts.owner()) {
             case Unit(var unit) ->
-                Finding.ok(name + ": login, sudo, " + state(unit) + data(facts) + ", " + millis + " ms");
+                CheckLine.ok(name + ": login, sudo, " + state(unit) + data(facts) + ", " + millis + " ms");
             case Foreign(var owner) ->
-                Finding.warn(
+                CheckLine.warn(
                         name + ": login, sudo; " + owner + " runs etcd here and would undo what we do",
                         "replace members of this cluster with the tools of " + owner);
             case Nobody(var why) ->
-                Finding.warn(
+                CheckLine.warn(
                         name + ": login, sudo; no etcd was found: " + why,
                         "install etcd's unit there before a member is put on it");
         };
@@ -87,26 +88,26 @@ record HostFindings(ClusterName cluster) {
         return bytes < LITTLE_SPACE ? (bytes >> 20) + " MiB free" : (bytes >> 30) + " GiB free";
     }
 
-    private static List<Finding> unit(String name, UnitFacts unit) {
-        var findings = new ArrayList<Finding>();
+    private static List<CheckLine> unit(String name, UnitFacts unit) {
+        var findings = new ArrayList<CheckLine>();
         if (unit.needsReload()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     name + ": files of " + unit.name() + " changed and systemd has not read them",
                     "read the change, then run `sudo systemctl daemon-reload` there"));
         }
         if (unit.masked()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     name + ": " + unit.name() + " is masked",
                     "find out who masked it; as root, `" + Mask.lift(unit) + "` lifts it"));
         }
         if (unit.crashLoops()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     name + ": " + unit.name() + " was restarted " + unit.restarts() + " times and is about to be again",
                     "read `journalctl -u " + unit.name() + "` there"));
         }
         unit.dropIns().stream()
                 .filter(HostFindings::isLeftOver)
-                .forEach(dropIn -> findings.add(Finding.warn(
+                .forEach(dropIn -> findings.add(CheckLine.warn(
                         name + ": the drop-in " + dropIn.path() + " is left over from a repair",
                         "read it; once the member is in the cluster, remove it and reload systemd")));
         return findings;

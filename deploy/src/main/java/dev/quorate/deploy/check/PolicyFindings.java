@@ -10,26 +10,26 @@ import java.util.List;
 final class PolicyFindings {
     private PolicyFindings() {}
 
-    static List<Finding> of(Configuration configuration) {
+    static List<CheckLine> of(Configuration configuration) {
         return Arrays.stream(Risk.values())
                 .filter(risk -> risk != Risk.READ_ONLY)
                 .map(risk -> rule(configuration, risk))
                 .toList();
     }
 
-    private static Finding rule(Configuration configuration, Risk risk) {
+    private static CheckLine rule(Configuration configuration, Risk risk) {
         var rule = configuration.policy().rule(risk);
         var allowed = configuration.people().countIn(rule.from());
         var what = "policy " + risk.word() + ": " + rule.approvals() + " of " + groups(rule) + ", where " + allowed
                 + (allowed == 1 ? " person is" : " people are");
         if (allowed < rule.approvals()) {
-            return Finding.warn(what + "; such a plan can never run", "add people to " + groups(rule));
+            return CheckLine.warn(what + "; such a plan can never run", "add people to " + groups(rule));
         }
         return allowed == rule.approvals()
-                ? Finding.warn(
+                ? CheckLine.warn(
                         what + "; when one of them asks, the others are too few",
                         "add " + (rule.approvals() + 1 - allowed) + " more to " + groups(rule))
-                : Finding.ok(what);
+                : CheckLine.ok(what);
     }
 
     private static String groups(Rule rule) {

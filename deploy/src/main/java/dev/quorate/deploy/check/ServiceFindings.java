@@ -12,23 +12,23 @@ import java.util.List;
 final class ServiceFindings {
     private ServiceFindings() {}
 
-    static List<Finding> of(Configuration configuration, ChatService service, Clock clock) {
+    static List<CheckLine> of(Configuration configuration, ChatService service, Clock clock) {
         var chat = service.name();
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         if (!configuration.people().hasAccountsOn(chat)) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     chat + ": nobody under people has a " + chat + " account",
                     "write " + chat + ": ID for each person who should use it"));
         }
         var rooms = rooms(configuration, chat + ":");
         if (rooms.isEmpty()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     chat + ": no cluster has a room there", "write " + chat + ":CHANNEL-ID under a cluster's rooms"));
         }
         try {
             service.examine(rooms, clock).forEach(result -> findings.add(finding(chat + ": " + result.what(), result)));
         } catch (IOException e) {
-            findings.add(Finding.fail(chat + ": " + e.getMessage(), "write its file again"));
+            findings.add(CheckLine.fail(chat + ": " + e.getMessage(), "write its file again"));
         }
         return findings;
     }
@@ -40,11 +40,11 @@ final class ServiceFindings {
                 .toList();
     }
 
-    private static Finding finding(String what, CheckResult result) {
+    private static CheckLine finding(String what, CheckResult result) {
         return switch (result.grade()) {
-            case GOOD -> Finding.ok(what);
-            case POOR -> Finding.warn(what, result.instead());
-            case BAD -> Finding.fail(what, result.instead());
+            case GOOD -> CheckLine.ok(what);
+            case POOR -> CheckLine.warn(what, result.instead());
+            case BAD -> CheckLine.fail(what, result.instead());
         };
     }
 }

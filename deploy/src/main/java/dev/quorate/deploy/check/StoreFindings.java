@@ -19,7 +19,7 @@ final class StoreFindings {
 
     private StoreFindings() {}
 
-    static List<Finding> of(Store store) {
+    static List<CheckLine> of(Store store) {
         return switch (store) {
             case Store.Sqlite(var file) -> sqlite(file);
             case Store.Postgresql postgresql -> postgresql(postgresql);
@@ -31,17 +31,17 @@ final class StoreFindings {
         return new StateDisk(existing(store.folder()));
     }
 
-    private static List<Finding> postgresql(Store.Postgresql store) {
-        var findings = new ArrayList<Finding>();
+    private static List<CheckLine> postgresql(Store.Postgresql store) {
+        var findings = new ArrayList<CheckLine>();
         try (var journal = OpenStore.forReading(store)) {
             findings.add(onRecord("store " + store.address(), journal));
         } catch (JournalException e) {
-            findings.add(Finding.fail(
+            findings.add(CheckLine.fail(
                     "store: " + e.getMessage(),
                     "an empty database gets its tables when the first bot starts; else look at the server"));
         }
         if (store.key().isEmpty()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     "store: whoever can write the database can speak and vote as anybody",
                     "write store-key-file, the same key for each bot; openssl rand -hex 32 makes one"));
         }
@@ -49,59 +49,59 @@ final class StoreFindings {
         return findings;
     }
 
-    private static Finding onRecord(String name, SqlJournal journal) {
+    private static CheckLine onRecord(String name, SqlJournal journal) {
         var open = journal.open().size();
-        return Finding.ok(name + ": opens, " + journal.runs().size() + " runs on record, " + open + " open");
+        return CheckLine.ok(name + ": opens, " + journal.runs().size() + " runs on record, " + open + " open");
     }
 
-    private static List<Finding> sqlite(Path file) {
+    private static List<CheckLine> sqlite(Path file) {
         var folder = existing(Objects.requireNonNull(file.getParent(), "the store's path is absolute"));
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         findings.add(Files.exists(file) ? opened(file, folder) : missing(file, folder));
         findings.add(space(folder));
         return findings;
     }
 
-    private static Finding missing(Path file, Path folder) {
+    private static CheckLine missing(Path file, Path folder) {
         return Files.isDirectory(folder) && Files.isWritable(folder)
-                ? Finding.ok("store " + file + ": will be made at the first start")
+                ? CheckLine.ok("store " + file + ": will be made at the first start")
                 : notWritable(file, folder);
     }
 
-    private static Finding opened(Path file, Path folder) {
+    private static CheckLine opened(Path file, Path folder) {
         if (!Files.isWritable(file) || !Files.isWritable(folder)) {
             return notWritable(file, folder);
         }
         try (var journal = SqliteJournal.openForReading(file)) {
             return onRecord("store " + file, journal);
         } catch (JournalException e) {
-            return Finding.fail(
+            return CheckLine.fail(
                     "store " + file + ": " + e.getMessage(), "repair or restore it before the bot is started");
         }
     }
 
-    private static Finding notWritable(Path file, Path folder) {
-        return Finding.fail(
+    private static CheckLine notWritable(Path file, Path folder) {
+        return CheckLine.fail(
                 "store " + file + ": " + System.getProperty("user.name") + " cannot write in " + folder,
                 "give the directory to that user with chown");
     }
 
-    private static Finding space(Path folder) {
+    private static CheckLine space(Path folder) {
         try {
             return space(new StateDisk(folder).room());
         } catch (JournalException e) {
-            return Finding.fail("store: " + e.getMessage(), "no run is started on such a disk");
+            return CheckLine.fail("store: " + e.getMessage(), "no run is started on such a disk");
         }
     }
 
-    static Finding space(Disk.Room room) {
+    static CheckLine space(Disk.Room room) {
         var what = "store: " + room.text();
         if (room.isShort()) {
-            return Finding.fail(what, "make room; no run is started where less than " + room.needed() + " are free");
+            return CheckLine.fail(what, "make room; no run is started where less than " + room.needed() + " are free");
         }
         return room.freeBytes() < LITTLE_SPACE
-                ? Finding.warn(what, "make room; snapshots of the clusters are kept there")
-                : Finding.ok(what);
+                ? CheckLine.warn(what, "make room; snapshots of the clusters are kept there")
+                : CheckLine.ok(what);
     }
 
     private static Path existing(Path folder) {

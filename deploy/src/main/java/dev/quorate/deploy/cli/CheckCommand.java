@@ -1,9 +1,9 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.check.Checkup;
 import dev.quorate.deploy.check.Drills;
-import dev.quorate.deploy.check.Finding;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
@@ -70,15 +70,15 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
         return code;
     }
 
-    private static String next(List<Finding> findings, Path config) {
+    private static String next(List<CheckLine> findings, Path config) {
         return findings.stream()
-                .filter(Finding::fails)
+                .filter(CheckLine::fails)
                 .findFirst()
                 .map(first -> first.what().split(": ", 2)[0] + ": " + first.instead())
                 .orElse(Usage.again("health", config));
     }
 
-    List<Finding> findings(Configuration configuration, Optional<Drills> drills) throws InterruptedException {
+    List<CheckLine> findings(Configuration configuration, Optional<Drills> drills) throws InterruptedException {
         JavaLogging.redirect();
         try (var connections = new ClusterConnections(configuration, clock);
                 var waiting = streams.waiting("checking clusters")) {
@@ -95,16 +95,16 @@ record CheckCommand(Optional<Path> config, List<Path> files, boolean json, Clock
         }
     }
 
-    int print(List<Finding> findings) {
+    int print(List<CheckLine> findings) {
         var now = clock.now();
         streams.print(
                 json,
                 findings.stream().map(finding -> finding.json(now)).toList(),
                 findings.stream().map(CheckCommand::line).toList());
-        return findings.stream().anyMatch(Finding::fails) ? Exit.BAD : Exit.GOOD;
+        return findings.stream().anyMatch(CheckLine::fails) ? Exit.BAD : Exit.GOOD;
     }
 
-    private static String line(Finding finding) {
+    private static String line(CheckLine finding) {
         var color = switch (finding.level()) {
             case OK -> 32;
             case WARN -> 33;

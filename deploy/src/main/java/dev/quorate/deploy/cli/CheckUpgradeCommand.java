@@ -5,8 +5,8 @@ import dev.quorate.core.observe.UpgradeLook;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.upgrade.Answer;
 import dev.quorate.core.upgrade.Release;
+import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.check.ConnectedCluster;
-import dev.quorate.deploy.check.Finding;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.provision.ClusterLook;
 import dev.quorate.deploy.wiring.ClusterConnections;
@@ -60,21 +60,21 @@ record CheckUpgradeCommand(Arguments given, Release to, Optional<String> cluster
         return exit;
     }
 
-    private List<Finding> findings(ConnectedCluster connected, Answer answer) {
+    private List<CheckLine> findings(ConnectedCluster connected, Answer answer) {
         var about = "cluster " + connected.inventory().name() + ": ";
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         switch (answer) {
             case Answer.No(var refusal) ->
-                findings.add(Finding.fail(about + refusal.what() + " " + refusal.why(), refusal.instead()));
-            case Answer.Reached(var versions) -> findings.add(Finding.ok(about + "runs " + versions + " already"));
+                findings.add(CheckLine.fail(about + refusal.what() + " " + refusal.why(), refusal.instead()));
+            case Answer.Reached(var versions) -> findings.add(CheckLine.ok(about + "runs " + versions + " already"));
             case Answer.Ready(var found, var next, var unseen) -> {
-                findings.add(new Finding(
-                        Finding.Level.OK, about + "ready for etcd " + to + ": " + found, String.join(" ", next)));
-                unseen.forEach(one -> findings.add(Finding.warn(about + "settings not seen", one)));
+                findings.add(new CheckLine(
+                        CheckLine.Level.OK, about + "ready for etcd " + to + ": " + found, String.join(" ", next)));
+                unseen.forEach(one -> findings.add(CheckLine.warn(about + "settings not seen", one)));
             }
             case Answer.NotYet(var steps, var unseen) -> {
-                steps.forEach(step -> findings.add(Finding.fail(about + "not ready for etcd " + to, step)));
-                unseen.forEach(one -> findings.add(Finding.warn(about + "settings not seen", one)));
+                steps.forEach(step -> findings.add(CheckLine.fail(about + "not ready for etcd " + to, step)));
+                unseen.forEach(one -> findings.add(CheckLine.warn(about + "settings not seen", one)));
             }
         }
         return findings;

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +13,8 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
     private static final List<String> WAYS =
             List.of("discovery", "discovery-srv", "discovery-endpoints", "initial-cluster");
 
-    List<Finding> list() {
-        var findings = new ArrayList<Finding>();
+    List<CheckLine> list() {
+        var findings = new ArrayList<CheckLine>();
         settings.flags().withColon().forEach((flag, value) -> findings.add(colon(flag, value)));
         findings.addAll(twoWays());
         findings.addAll(twoChannels());
@@ -27,8 +27,8 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
         return findings;
     }
 
-    private Finding colon(String flag, String value) {
-        return Finding.fail(
+    private CheckLine colon(String flag, String value) {
+        return CheckLine.fail(
                 unit.label() + ": `--" + flag + ": " + value + "` is no argument: the colon belongs to YAML, and etcd"
                         + " stops at a flag it does not know",
                 "write --" + flag + "=\"" + value + "\"");
@@ -38,11 +38,11 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
         return WAYS.stream().filter(settings::has).toList();
     }
 
-    private List<Finding> twoWays() {
+    private List<CheckLine> twoWays() {
         var ways = ways();
         return ways.size() < 2
                 ? List.of()
-                : List.of(Finding.fail(
+                : List.of(CheckLine.fail(
                         unit.label() + ": "
                                 + ways.stream().map(settings::written).collect(Collectors.joining(" and "))
                                 + " together: etcd takes one of them at most and stops, whatever its data directory"
@@ -50,26 +50,27 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                         "keep initial-cluster with the state existing for a host that joins"));
     }
 
-    private List<Finding> twoChannels() {
+    private List<CheckLine> twoChannels() {
         return settings.flags().values().keySet().stream()
                 .filter(flag -> settings.variables().containsKey(Settings.variable(flag)))
                 .map(this::twice)
                 .toList();
     }
 
-    private Finding twice(String flag) {
+    private CheckLine twice(String flag) {
         var what = unit.label() + ": --" + flag + " and " + Settings.variable(flag) + " are both set, ";
         var instead = "keep one of them; UnsetEnvironment=" + Settings.variable(flag) + " takes the variable away";
         return settings.version().filter(version -> !version.isAtLeast(3, 4, 0)).isPresent()
-                ? Finding.warn(what + "and the flag wins silently; etcd 3.4 and newer refuse to start", instead)
-                : Finding.fail(what + "and etcd 3.4 and newer refuse to start, even if the variable is empty", instead);
+                ? CheckLine.warn(what + "and the flag wins silently; etcd 3.4 and newer refuse to start", instead)
+                : CheckLine.fail(
+                        what + "and etcd 3.4 and newer refuse to start, even if the variable is empty", instead);
     }
 
     /// Warns only if discovery is the sole method. `twoWays` already reports a combination.
-    private List<Finding> discovery() {
+    private List<CheckLine> discovery() {
         return ways().stream()
                 .filter(way -> way.startsWith("discovery") && ways().size() == 1)
-                .map(way -> Finding.warn(
+                .map(way -> CheckLine.warn(
                         unit.label() + ": " + settings.written(way)
                                 + " is for the first start of a new cluster only; who comes later becomes a proxy or is"
                                 + " refused",
@@ -77,29 +78,29 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                 .toList();
     }
 
-    private Optional<Finding> unknownState() {
+    private Optional<CheckLine> unknownState() {
         return settings.value("initial-cluster-state")
                 .filter(state -> !state.matches("new|existing") && !Settings.isOpen(state))
-                .map(state -> Finding.fail(
+                .map(state -> CheckLine.fail(
                         unit.label() + ": etcd stops at the state `" + state + "`",
                         "write " + (state.equalsIgnoreCase("new") ? "new" : "existing") + ", in small letters"));
     }
 
-    private List<Finding> forced() {
+    private List<CheckLine> forced() {
         return settings.value("force-new-cluster")
                         .filter(value -> !value.equals("false"))
                         .isPresent()
-                ? List.of(Finding.fail(
+                ? List.of(CheckLine.fail(
                         unit.label() + ": " + settings.written("force-new-cluster")
                                 + " is on: each start with it throws every other member out of the cluster",
                         "remove it as soon as the one member runs"))
                 : List.of();
     }
 
-    private List<Finding> list(InitialCluster list) {
-        var findings = new ArrayList<Finding>();
+    private List<CheckLine> list(InitialCluster list) {
+        var findings = new ArrayList<CheckLine>();
         list.malformed()
-                .forEach(item -> findings.add(Finding.fail(
+                .forEach(item -> findings.add(CheckLine.fail(
                         unit.label() + ": `" + item + "` in " + settings.written("initial-cluster") + " is no NAME=URL",
                         "write NAME=http://HOST:2380, with the scheme and the port")));
         findings.addAll(name(list));
@@ -107,7 +108,7 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                 && settings.value("initial-cluster-state")
                         .filter("existing"::equals)
                         .isEmpty()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     unit.label() + ": without "
                             + (settings.flags().values().containsKey("initial-cluster")
                                     ? "--initial-cluster-state=existing"
@@ -118,10 +119,10 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
         return findings;
     }
 
-    private List<Finding> name(InitialCluster list) {
+    private List<CheckLine> name(InitialCluster list) {
         var name = settings.value("name");
         if (name.isEmpty()) {
-            return List.of(Finding.warn(
+            return List.of(CheckLine.warn(
                     unit.label() + ": the member's name is not set here, and the list has "
                             + String.join(", ", list.names()),
                     "set ETCD_NAME or --name to the name of this host in the list"));
@@ -132,14 +133,14 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
         return list.names().contains(name.get()) ? ownUrls(list, name.get()) : List.of(notListed(name.get(), list));
     }
 
-    private Finding notListed(String name, InitialCluster list) {
-        return Finding.fail(
+    private CheckLine notListed(String name, InitialCluster list) {
+        return CheckLine.fail(
                 unit.label() + ": " + settings.written("initial-cluster") + " has no " + name + ", only "
                         + String.join(", ", list.names()) + ": etcd stops with `couldn't find local name`",
                 "add " + name + "=URL, with this host's own peer URL");
     }
 
-    private List<Finding> ownUrls(InitialCluster list, String name) {
+    private List<CheckLine> ownUrls(InitialCluster list, String name) {
         var advertised = settings.items("initial-advertise-peer-urls").stream()
                 .map(Url::parse)
                 .flatMap(Optional::stream)
@@ -148,7 +149,7 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                         || advertised.equals(list.urlsOf(name))
                         || !settings.isKnown("initial-advertise-peer-urls")
                 ? List.of()
-                : List.of(Finding.fail(
+                : List.of(CheckLine.fail(
                         unit.label() + ": " + name + " is at " + list.urlsOf(name) + " in the list, and "
                                 + settings.written("initial-advertise-peer-urls") + " says " + advertised,
                         "write the same URLs in both"));

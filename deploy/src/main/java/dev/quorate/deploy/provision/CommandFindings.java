@@ -1,6 +1,6 @@
 package dev.quorate.deploy.provision;
 
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +18,13 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
     /// What an earlier start has left, as in the units of `podman generate systemd`.
     private static final Pattern OF_RUNTIME = Pattern.compile("\\S+[.-](ctr-id|cid|pid|sock|uuid)");
 
-    List<Finding> list() {
-        var findings = new ArrayList<Finding>();
+    List<CheckLine> list() {
+        var findings = new ArrayList<CheckLine>();
         if (!unit.isWhole()) {
             findings.addAll(withoutReset());
         }
         if (computed.starts().size() > 1) {
-            findings.add(Finding.fail(
+            findings.add(CheckLine.fail(
                     unit.label() + ": ExecStart= appears " + computed.starts().size()
                             + " times, and systemd refuses such a unit",
                     "keep one, and write an empty ExecStart= before it"));
@@ -37,7 +37,7 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
                         .forEach(entry -> findings.add(deletion(part, entry))));
         settings.flags().values().keySet().stream()
                 .filter(flag -> flag.contains(" "))
-                .forEach(flag -> findings.add(Finding.fail(
+                .forEach(flag -> findings.add(CheckLine.fail(
                         unit.label() + ": `--" + flag + "` is one argument, and etcd stops at it",
                         "write --" + flag.replaceFirst(" +", "="))));
         Stream.of("data-dir", "wal-dir")
@@ -45,18 +45,18 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
                 .forEach(findings::add);
         computed.starts().stream()
                 .filter(words -> words.stream().limit(2).anyMatch(word -> word.matches("[^-]\\S* .*--\\w.*")))
-                .forEach(_ -> findings.add(Finding.fail(
+                .forEach(_ -> findings.add(CheckLine.fail(
                         unit.label() + ": quotes around the whole command make one word of it", "take them away")));
         ignored().ifPresent(findings::add);
         return findings;
     }
 
-    private Optional<Finding> unmounted(String setting) {
+    private Optional<CheckLine> unmounted(String setting) {
         return computed.container()
                 .flatMap(container -> settings.value(setting)
                         .filter(path -> path.startsWith("/") && settings.isKnown(setting))
                         .filter(path -> container.onHost(path).isEmpty()))
-                .map(path -> Finding.fail(
+                .map(path -> CheckLine.fail(
                         unit.label() + ": " + path
                                 + " is in no folder or named volume of the host, so the data goes with"
                                 + " the container",
@@ -64,23 +64,23 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
                                 + " at a time"));
     }
 
-    private Optional<Finding> ignored() {
+    private Optional<CheckLine> ignored() {
         var others = Stream.of("name", "data-dir", "initial-cluster", "initial-cluster-state")
                 .filter(settings::has)
                 .map(settings::written)
                 .collect(Collectors.joining(", "));
         return settings.value("config-file")
                 .filter(_ -> !others.isEmpty())
-                .map(path -> Finding.warn(
+                .map(path -> CheckLine.warn(
                         unit.label() + ": etcd reads " + path + " alone, and ignores " + others, "write them there"));
     }
 
-    private List<Finding> withoutReset() {
+    private List<CheckLine> withoutReset() {
         return unit.read().stream()
                 .filter(part -> !part.text().all("ExecStart").isEmpty())
                 .findFirst()
                 .filter(part -> !part.text().all("ExecStart").getFirst().value().isEmpty())
-                .map(part -> Finding.fail(
+                .map(part -> CheckLine.fail(
                         part.at(part.text().all("ExecStart").getFirst())
                                 + ": the unit's own ExecStart= stays beside this one, and systemd refuses a unit with"
                                 + " two",
@@ -109,12 +109,12 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
     }
 
     /// Deleting a proxy's directory is only a warning, because it holds no data. All other etcd directories do.
-    private static Finding deletion(Part part, UnitText.Entry entry) {
+    private static CheckLine deletion(Part part, UnitText.Entry entry) {
         var what = part.at(entry) + ": " + entry.key() + " deletes something, and does it again at every start";
         var words = Words.ofCommand(entry.value()).words();
         return words.getLast().endsWith("/proxy") && words.stream().noneMatch(word -> word.contains("/member"))
-                ? Finding.warn(what, "remove the line once the member has started")
-                : Finding.fail(
+                ? CheckLine.warn(what, "remove the line once the member has started")
+                : CheckLine.fail(
                         what + ": a member whose log is gone votes without knowing what it said",
                         "remove the line; a plan sets data aside once, and can put it back");
     }

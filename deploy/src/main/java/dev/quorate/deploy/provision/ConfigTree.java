@@ -1,7 +1,7 @@
 package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.runbooks.provision.EtcdSection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,7 +65,7 @@ record ConfigTree(String label, JsonNode root) {
 
     Read read() {
         var parts = new LinkedHashMap<String, List<Part>>();
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         section().ifPresent(section -> {
             add(
                     parts,
@@ -80,7 +80,7 @@ record ConfigTree(String label, JsonNode root) {
         var environmentFiles = new ArrayList<EnvironmentFile>();
         for (var file : StoredFile.in(root)) {
             if (file.text().isEmpty() && file.path().contains("etcd")) {
-                findings.add(Finding.warn(
+                findings.add(CheckLine.warn(
                         label + ": " + file.path() + " is fetched or packed, and was not checked",
                         "if it has settings, name the file itself too"));
             }
@@ -158,11 +158,11 @@ record ConfigTree(String label, JsonNode root) {
                 new EtcdSection(Optional.of(etcd.path("version").asText()).filter(text -> !text.isEmpty()), entries));
     }
 
-    private List<Finding> unknownKeys() {
-        var findings = new ArrayList<Finding>();
+    private List<CheckLine> unknownKeys() {
+        var findings = new ArrayList<CheckLine>();
         root.path("etcd").fieldNames().forEachRemaining(key -> {
             if (!KEYS.contains(key)) {
-                findings.add(Finding.warn(
+                findings.add(CheckLine.warn(
                         label + ": etcd." + key + ": the transpiler knows no such key and leaves it out",
                         "correct it, or set the variable in a drop-in under systemd.units"));
             }

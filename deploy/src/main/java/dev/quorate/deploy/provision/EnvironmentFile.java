@@ -1,6 +1,6 @@
 package dev.quorate.deploy.provision;
 
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.host.SettingsFile;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +40,11 @@ record EnvironmentFile(String label, String name, String text) {
         return HostUnit.of(label, variables, Words.ofCommand("etcd " + flags).words());
     }
 
-    List<Finding> findings() {
+    List<CheckLine> findings() {
         var lines = text.lines().toList();
         return IntStream.range(0, lines.size())
                 .filter(at -> lines.get(at).strip().startsWith("export "))
-                .mapToObj(at -> Finding.fail(
+                .mapToObj(at -> CheckLine.fail(
                         label + ":" + (at + 1) + ": systemd is no shell and ignores a line with `export`",
                         "write NAME=VALUE alone"))
                 .toList();

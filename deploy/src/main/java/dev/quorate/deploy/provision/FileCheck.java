@@ -1,7 +1,7 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Container;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,8 +17,8 @@ public record FileCheck(List<LiveCluster> clusters) {
         clusters = List.copyOf(clusters);
     }
 
-    public List<Finding> findings(List<Path> files) {
-        var findings = new ArrayList<Finding>();
+    public List<CheckLine> findings(List<Path> files) {
+        var findings = new ArrayList<CheckLine>();
         var dropIns = new LinkedHashMap<String, List<HostUnit>>();
         var environmentFiles = new ArrayList<EnvironmentFile>();
         for (var file : files) {
@@ -54,10 +54,10 @@ public record FileCheck(List<LiveCluster> clusters) {
                         == 1;
     }
 
-    private static List<Finding> notGiven(HostUnit unit, List<EnvironmentFile> given) {
+    private static List<CheckLine> notGiven(HostUnit unit, List<EnvironmentFile> given) {
         return unit.environmentFiles().stream()
                 .filter(path -> given.stream().noneMatch(file -> file.isNamedBy(path)))
-                .map(path -> Finding.warn(
+                .map(path -> CheckLine.warn(
                         unit.label() + ": its settings in " + path + " were not checked", "name that file too"))
                 .toList();
     }
@@ -80,10 +80,10 @@ public record FileCheck(List<LiveCluster> clusters) {
                         units.stream().flatMap(unit -> unit.parts().stream()).toList());
     }
 
-    private List<Finding> of(HostUnit unit) {
+    private List<CheckLine> of(HostUnit unit) {
         var computed = Computed.of(unit);
         var settings = Settings.of(computed);
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         findings.addAll(new PlaceFindings(unit).list());
         unit.read().forEach(part -> findings.addAll(new SyntaxFindings(part).list()));
         findings.addAll(new CommandFindings(unit, computed, settings).list());
@@ -100,10 +100,10 @@ public record FileCheck(List<LiveCluster> clusters) {
         return findings;
     }
 
-    private List<Finding> live(HostUnit unit, Settings settings) {
+    private List<CheckLine> live(HostUnit unit, Settings settings) {
         return cluster(settings)
                 .map(cluster -> new LiveFindings(unit, settings, cluster).list())
-                .orElseGet(() -> List.of(Finding.warn(
+                .orElseGet(() -> List.of(CheckLine.warn(
                         unit.label() + ": names no host of " + String.join(", ", names()) + ", so it was not compared",
                         "add the host to clusters.NAME.hosts in the configuration")));
     }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.deploy.yaml.SavedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -57,7 +57,7 @@ record HostFile(Path path) {
         }
         if (EnvironmentFile.isOne(text)) {
             var file = new EnvironmentFile(path.toString(), String.valueOf(path.getFileName()), text);
-            return new Read(List.of(), List.of(file), List.of(Finding.ok(path + ": environment file")));
+            return new Read(List.of(), List.of(file), List.of(CheckLine.ok(path + ": environment file")));
         }
         var first = text.lines()
                 .map(String::strip)
@@ -105,12 +105,12 @@ record HostFile(Path path) {
                         read.units().stream().map(HostUnit::name),
                         read.environmentFiles().stream().map(EnvironmentFile::name))
                 .toList();
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         findings.add(
                 units.isEmpty()
-                        ? Finding.warn(
+                        ? CheckLine.warn(
                                 path + ": " + kind + ", and no unit of etcd in it", "name the file that sets up etcd")
-                        : Finding.ok(path + ": " + kind + " with " + String.join(", ", units)));
+                        : CheckLine.ok(path + ": " + kind + " with " + String.join(", ", units)));
         findings.addAll(read.findings());
         return new Read(read.units(), read.environmentFiles(), findings);
     }
@@ -122,7 +122,8 @@ record HostFile(Path path) {
             return new OtherForms(path.toString()).quadlet(part.text());
         }
         var unit = new HostUnit(path.toString(), unitName(name), List.of(part));
-        return new Read(List.of(unit), List.of(Finding.ok(path + ": " + (part.isDropIn() ? "drop-in" : "unit file"))));
+        return new Read(
+                List.of(unit), List.of(CheckLine.ok(path + ": " + (part.isDropIn() ? "drop-in" : "unit file"))));
     }
 
     /// Takes the unit's name from systemd's drop-in folder. Files in any other folder are grouped by that folder.
@@ -157,7 +158,7 @@ record HostFile(Path path) {
     }
 
     private Read flawed(SavedText.Flaw flaw) {
-        return Read.nothing(Finding.fail(path + ":" + flaw.line() + ": " + flaw.what(), flaw.instead()));
+        return Read.nothing(CheckLine.fail(path + ":" + flaw.line() + ": " + flaw.what(), flaw.instead()));
     }
 
     private Read strange() {
@@ -168,6 +169,6 @@ record HostFile(Path path) {
     }
 
     private Read unreadable(String what, String instead) {
-        return Read.nothing(Finding.fail(path + ": " + what, instead));
+        return Read.nothing(CheckLine.fail(path + ": " + what, instead));
     }
 }

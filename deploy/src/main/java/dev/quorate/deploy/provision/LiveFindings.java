@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 
 /// Checks whether a host with these settings could join the running cluster, based on its member list.
 record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
-    List<Finding> list() {
+    List<CheckLine> list() {
         return switch (cluster.health()) {
             case ClusterHealth.Clear clear -> compared(clear);
             case ClusterHealth.NoQuorum _, ClusterHealth.Blind _ ->
-                List.of(Finding.warn(
+                List.of(CheckLine.warn(
                         unit.label() + ": not compared with " + cluster.name()
                                 + ", whose member list could not be read",
                         "heal the cluster or the way to it, then check again"));
         };
     }
 
-    private List<Finding> compared(ClusterHealth.Clear clear) {
-        var findings = new ArrayList<Finding>();
+    private List<CheckLine> compared(ClusterHealth.Clear clear) {
+        var findings = new ArrayList<CheckLine>();
         var own = own(clear);
         findings.addAll(place(clear, own));
         findings.addAll(name(clear, own));
@@ -39,7 +39,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
     }
 
     /// Checks the first-start settings, which a member with existing data ignores.
-    private List<Finding> firstStart(ClusterHealth.Clear clear) {
+    private List<CheckLine> firstStart(ClusterHealth.Clear clear) {
         var findings = new ArrayList<>(discovery());
         if (settings.isKnown("initial-cluster")) {
             findings.addAll(members(clear));
@@ -77,9 +77,9 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private List<Finding> discovery() {
+    private List<CheckLine> discovery() {
         return settings.has("discovery")
-                ? List.of(Finding.fail(
+                ? List.of(CheckLine.fail(
                         unit.label() + ": " + settings.written("discovery") + " is set, and " + cluster.name()
                                 + " runs already: its token is used up",
                         "write initial-cluster and the state existing instead; `quorate render " + cluster.name()
@@ -87,13 +87,13 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
                 : List.of();
     }
 
-    private List<Finding> place(ClusterHealth.Clear clear, Optional<Member> own) {
+    private List<CheckLine> place(ClusterHealth.Clear clear, Optional<Member> own) {
         if (ownUrls().isEmpty()) {
             return List.of();
         }
         var at = String.join(", ", ownUrls().stream().map(Url::toString).toList());
         if (own.isEmpty()) {
-            return List.of(Finding.warn(
+            return List.of(CheckLine.warn(
                     unit.label() + ": " + at + " is in no list of " + cluster.name()
                             + " yet; etcd that starts before it was added stops",
                     "say `add member " + settings.value("name").orElse("NAME") + " at "
@@ -102,30 +102,30 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
         return List.of(place(clear, own.get(), at));
     }
 
-    private Finding place(ClusterHealth.Clear clear, Member own, String at) {
+    private CheckLine place(ClusterHealth.Clear clear, Member own, String at) {
         var who = "member " + own.id() + " of " + cluster.name();
         if (!own.started()) {
             return ownUrls().equals(new TreeSet<>(own.peerUrls()))
-                    ? Finding.ok(unit.label() + ": " + at + " was added as " + who + " and waits for its first start")
-                    : Finding.fail(
+                    ? CheckLine.ok(unit.label() + ": " + at + " was added as " + who + " and waits for its first start")
+                    : CheckLine.fail(
                             unit.label() + ": " + at + " differs from what was added as " + who + ": " + own.peerUrls(),
                             "write the URLs that were added");
         }
         var other = settings.value("name").filter(name -> settings.isKnown("name") && !name.equals(own.name()));
-        return other.map(name -> Finding.fail(
+        return other.map(name -> CheckLine.fail(
                         unit.label() + ": the address of " + name + " is that of " + who + ", which is called "
                                 + own.name(),
                         "give the new host an address of its own, or say `replace member " + own.where() + "`"))
-                .orElseGet(() -> Finding.ok(unit.label() + ": is " + who + " in a cluster of "
+                .orElseGet(() -> CheckLine.ok(unit.label() + ": is " + who + " in a cluster of "
                         + clear.members().size() + "; what it says of the first start is ignored there"));
     }
 
-    private List<Finding> name(ClusterHealth.Clear clear, Optional<Member> own) {
+    private List<CheckLine> name(ClusterHealth.Clear clear, Optional<Member> own) {
         return clear.members().stream()
                 .filter(member -> own.filter(member::equals).isEmpty()
                         && member.started()
                         && settings.value("name").filter(member.name()::equals).isPresent())
-                .map(member -> Finding.fail(
+                .map(member -> CheckLine.fail(
                         unit.label() + ": " + member.name() + " is the name of member " + member.id() + " at "
                                 + member.where() + " already",
                         "choose another name"))
@@ -133,7 +133,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
     }
 
     /// Joining compares sets of peer URLs: those of the members and this host's own.
-    private List<Finding> members(ClusterHealth.Clear clear) {
+    private List<CheckLine> members(ClusterHealth.Clear clear) {
         var wanted = new TreeSet<>(LiveCluster.peerUrls(clear));
         wanted.addAll(ownUrls());
         var listed = InitialCluster.of(settings).urls();
@@ -143,25 +143,25 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
         strange.removeAll(wanted);
         return missing.isEmpty() && strange.isEmpty()
                 ? List.of()
-                : List.of(Finding.fail(
+                : List.of(CheckLine.fail(
                         unit.label() + ": " + settings.written("initial-cluster") + " is not the list of "
                                 + cluster.name() + (missing.isEmpty() ? "" : "; it lacks " + missing)
                                 + (strange.isEmpty() ? "" : "; it has " + strange + " too"),
                         "render the files again with `quorate render " + cluster.name() + " NAME ADDRESS`"));
     }
 
-    private List<Finding> state() {
+    private List<CheckLine> state() {
         return settings.value("initial-cluster-state")
                         .filter("existing"::equals)
                         .isPresent()
                 ? List.of()
-                : List.of(Finding.fail(
+                : List.of(CheckLine.fail(
                         unit.label() + ": " + cluster.name() + " runs already, and the state is not existing: this host"
                                 + " would found a second cluster and write its data",
                         "write initial-cluster-state=existing"));
     }
 
-    private List<Finding> version(ClusterHealth.Clear clear) {
+    private List<CheckLine> version(ClusterHealth.Clear clear) {
         var running = clear.health().values().stream()
                 .filter(ClusterHealth.Healthy.class::isInstance)
                 .map(health -> ((ClusterHealth.Healthy) health).version())
@@ -169,7 +169,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
         return settings
                 .version()
                 .filter(version -> !running.isEmpty() && running.stream().noneMatch(version::sameMinor))
-                .map(version -> Finding.warn(
+                .map(version -> CheckLine.warn(
                         unit.label() + ": ETCD_IMAGE_TAG is v" + version + ", and " + cluster.name() + " runs "
                                 + running.stream()
                                         .map(Object::toString)

@@ -3,7 +3,7 @@ package dev.quorate.deploy.provision;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.cluster.DroppedFlags;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.host.SettingsFile;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,13 +67,13 @@ record OtherForms(String label) {
         return read("etcd's own configuration file", Map.of(), command, findings.toList());
     }
 
-    private Optional<Finding> misread(String key, JsonNode value) {
+    private Optional<CheckLine> misread(String key, JsonNode value) {
         if (!key.equalsIgnoreCase(ownKey(key))) {
-            return Optional.of(Finding.fail(label + ": etcd ignores the key " + key, "write " + ownKey(key)));
+            return Optional.of(CheckLine.fail(label + ": etcd ignores the key " + key, "write " + ownKey(key)));
         }
         return value.isArray() && key.matches(".*-urls|initial-cluster")
                 ? Optional.of(
-                        Finding.fail(label + ": etcd stops at a list under " + key, "write one text, with commas"))
+                        CheckLine.fail(label + ": etcd stops at a list under " + key, "write one text, with commas"))
                 : Optional.empty();
     }
 
@@ -143,13 +143,13 @@ record OtherForms(String label) {
                         + values.getOrDefault("Exec", "")));
         var part = new Part(label, "etcd.service", Part.Place.ETC, new UnitText(entries, text.faults()));
         return new Read(
-                List.of(new HostUnit(label, label, List.of(part))), List.of(Finding.ok(label + ": podman quadlet")));
+                List.of(new HostUnit(label, label, List.of(part))), List.of(CheckLine.ok(label + ": podman quadlet")));
     }
 
-    private Read read(String kind, Map<String, String> variables, List<String> command, List<Finding> findings) {
+    private Read read(String kind, Map<String, String> variables, List<String> command, List<CheckLine> findings) {
         return new Read(
                 List.of(HostUnit.of(label, variables, command)),
-                Stream.concat(Stream.of(Finding.ok(label + ": " + kind)), findings.stream())
+                Stream.concat(Stream.of(CheckLine.ok(label + ": " + kind)), findings.stream())
                         .toList());
     }
 }

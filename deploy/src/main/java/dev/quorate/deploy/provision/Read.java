@@ -1,11 +1,11 @@
 package dev.quorate.deploy.provision;
 
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.util.List;
 
 /// The result of reading a file: the units in it, and findings about the file itself.
-record Read(List<HostUnit> units, List<EnvironmentFile> environmentFiles, List<Finding> findings) {
-    Read(List<HostUnit> units, List<Finding> findings) {
+record Read(List<HostUnit> units, List<EnvironmentFile> environmentFiles, List<CheckLine> findings) {
+    Read(List<HostUnit> units, List<CheckLine> findings) {
         this(units, List.of(), findings);
     }
 
@@ -15,7 +15,7 @@ record Read(List<HostUnit> units, List<EnvironmentFile> environmentFiles, List<F
         findings = List.copyOf(findings);
     }
 
-    static Read nothing(Finding why) {
+    static Read nothing(CheckLine why) {
         return new Read(List.of(), List.of(why));
     }
 }

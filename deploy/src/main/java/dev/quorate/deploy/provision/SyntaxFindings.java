@@ -1,6 +1,6 @@
 package dev.quorate.deploy.provision;
 
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,25 +10,25 @@ import java.util.Set;
 record SyntaxFindings(Part part) {
     private static final Set<String> SECTIONS = Set.of("Unit", "Service", "Install");
 
-    List<Finding> list() {
-        var findings = new ArrayList<Finding>();
+    List<CheckLine> list() {
+        var findings = new ArrayList<CheckLine>();
         part.text()
                 .faults()
                 .forEach(fault -> findings.add(
-                        Finding.fail(part.label() + ":" + fault.line() + ": " + fault.what(), fault.instead())));
+                        CheckLine.fail(part.label() + ":" + fault.line() + ": " + fault.what(), fault.instead())));
         part.text().entries().forEach(entry -> findings.addAll(entry(entry)));
         if (part.text().entries().stream().noneMatch(entry -> entry.section().equals("Service"))) {
-            findings.add(Finding.fail(
+            findings.add(CheckLine.fail(
                     part.label() + ": nothing in it is in [Service], so etcd gets nothing of it",
                     "write [Service] above Environment= and ExecStart="));
         }
         return findings;
     }
 
-    private List<Finding> entry(UnitText.Entry entry) {
+    private List<CheckLine> entry(UnitText.Entry entry) {
         var where = part.at(entry);
         if (!SECTIONS.contains(entry.section()) && !entry.section().startsWith("X-")) {
-            return List.of(Finding.fail(
+            return List.of(CheckLine.fail(
                     where + ": systemd knows no section [" + entry.section() + "] here and ignores it",
                     "write [Service]"));
         }
@@ -44,38 +44,38 @@ record SyntaxFindings(Part part) {
             case "WorkingDirectory" ->
                 entry.value().matches("(-?[/~%].*)?")
                         ? List.of()
-                        : List.of(Finding.fail(
+                        : List.of(CheckLine.fail(
                                 where + ": WorkingDirectory is a relative path, so systemd does not load the unit",
                                 "begin it with /"));
             default -> List.of();
         };
     }
 
-    private static Finding unknownKey(String where, String key) {
+    private static CheckLine unknownKey(String where, String key) {
         var what = where + ": systemd knows no key " + key + " in [Service] and ignores the line";
         return ServiceKeys.near(key)
-                .map(near -> Finding.fail(what, "write " + near + "="))
-                .orElseGet(() -> Finding.warn(what, "remove it, or look for its name in `man systemd.directives`"));
+                .map(near -> CheckLine.fail(what, "write " + near + "="))
+                .orElseGet(() -> CheckLine.warn(what, "remove it, or look for its name in `man systemd.directives`"));
     }
 
-    private static List<Finding> environment(String where, String value) {
+    private static List<CheckLine> environment(String where, String value) {
         if (ValueFindings.hasCurlyQuotes(value)) {
-            return List.of(Finding.fail(
+            return List.of(CheckLine.fail(
                     where
                             + ": curly quotes are no quotes to systemd, which drops the assignments or hands the"
                             + " quotes on",
                     "write straight ones: \""));
         }
         var split = Words.ofAssignments(value);
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         if (value.isEmpty()) {
-            findings.add(Finding.warn(
+            findings.add(CheckLine.warn(
                     where + ": an empty Environment= takes back all variables above it, the unit's own name and data"
                             + " directory too",
                     "write UnsetEnvironment=NAME for the one that is meant"));
         }
         if (split.broken()) {
-            findings.add(Finding.fail(
+            findings.add(CheckLine.fail(
                     where + ": a quote that does not end, or a backslash that is no escape: systemd drops the"
                             + " assignment and starts etcd without it",
                     "write Environment=\"NAME=VALUE\" with one pair of quotes around both"));
@@ -84,9 +84,9 @@ record SyntaxFindings(Part part) {
         return findings;
     }
 
-    private static List<Finding> assignment(String where, String word) {
+    private static List<CheckLine> assignment(String where, String word) {
         if (!Computed.isAssignment(word)) {
-            return List.of(Finding.fail(
+            return List.of(CheckLine.fail(
                     where + ": `" + word + "` is no NAME=VALUE, so systemd ignores it",
                     "write Environment=\"NAME=VALUE\", with no blank around the = and with the quotes where a"
                             + " blank is in the value"));
@@ -94,11 +94,11 @@ record SyntaxFindings(Part part) {
         return percent(where, word);
     }
 
-    private static List<Finding> command(String where, UnitText.Entry entry) {
+    private static List<CheckLine> command(String where, UnitText.Entry entry) {
         var split = Words.ofCommand(entry.value());
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<CheckLine>();
         if (split.broken()) {
-            findings.add(Finding.fail(
+            findings.add(CheckLine.fail(
                     where + ": a quote that does not end, so systemd ignores the whole " + entry.key(),
                     "close the quote"));
         }
@@ -107,14 +107,14 @@ record SyntaxFindings(Part part) {
     }
 
     /// `%m` and similar specifiers are intentional. Anything else that looks like one is usually in a password or URL.
-    private static List<Finding> percent(String where, String word) {
+    private static List<CheckLine> percent(String where, String word) {
         if (Specifiers.resolved(word).isEmpty()) {
-            return List.of(Finding.fail(
+            return List.of(CheckLine.fail(
                     where + ": a % in `" + word + "` that is no specifier of systemd, which drops it all",
                     "write %% for each % that is meant"));
         }
         return word.replaceAll("%[%mHlinN]|%t/", "").contains("%")
-                ? List.of(Finding.warn(
+                ? List.of(CheckLine.warn(
                         where + ": systemd puts something else for the % in `" + word + "`",
                         "write %% for each % that is meant"))
                 : List.of();

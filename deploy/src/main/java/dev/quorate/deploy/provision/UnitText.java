@@ -1,5 +1,6 @@
 package dev.quorate.deploy.provision;
 
+import dev.quorate.deploy.yaml.SavedText.Flaw;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -7,7 +8,7 @@ import java.util.regex.Pattern;
 /// A text in the syntax of systemd's unit files (systemd.syntax, `src/shared/conf-parser.c`): sections, `Key=Value`,
 /// lines joined by a backslash, and comments, also between joined lines. Anything that systemd would log and ignore is
 /// a fault.
-record UnitText(List<Entry> entries, List<Fault> faults) {
+record UnitText(List<Entry> entries, List<Flaw> faults) {
     UnitText {
         entries = List.copyOf(entries);
         faults = List.copyOf(faults);
@@ -19,8 +20,6 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
             return section.equals("Service") && key.equals(wanted);
         }
     }
-
-    record Fault(int line, String what, String instead) {}
 
     List<Entry> all(String key) {
         return entries.stream().filter(entry -> entry.is(key)).toList();
@@ -42,7 +41,7 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
         private static final Pattern BLANK_AFTER_BACKSLASH = Pattern.compile(".*\\\\[ \t]+");
 
         private final List<Entry> entries = new ArrayList<>();
-        private final List<Fault> faults = new ArrayList<>();
+        private final List<Flaw> faults = new ArrayList<>();
         private final StringBuilder joined = new StringBuilder();
         private String section = "";
         private boolean continues;
@@ -138,7 +137,7 @@ record UnitText(List<Entry> entries, List<Fault> faults) {
         }
 
         private void fault(int at, String what, String instead) {
-            faults.add(new Fault(at, what, instead));
+            faults.add(new Flaw(at, what, instead));
         }
     }
 }

@@ -1,13 +1,13 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Finds URL lists that look right to a person but do not work in etcd.
 record UrlFindings(HostUnit unit, Settings settings) {
-    List<Finding> list() {
+    List<CheckLine> list() {
         return Stream.of(
                         blank(),
                         slashes(),
@@ -17,11 +17,11 @@ record UrlFindings(HostUnit unit, Settings settings) {
                 .toList();
     }
 
-    private Stream<Finding> blank() {
+    private Stream<CheckLine> blank() {
         return settings
                 .value("initial-cluster")
                 .filter(list -> list.contains(", "))
-                .map(_ -> Finding.fail(
+                .map(_ -> CheckLine.fail(
                         unit.label() + ": a blank after a comma in " + settings.written("initial-cluster")
                                 + " becomes part of the next name, and that member stops with `couldn't find local"
                                 + " name`",
@@ -29,17 +29,17 @@ record UrlFindings(HostUnit unit, Settings settings) {
                 .stream();
     }
 
-    private Stream<Finding> slashes() {
+    private Stream<CheckLine> slashes() {
         return Stream.concat(ValueFindings.URLS.stream(), Stream.of("initial-cluster"))
                 .flatMap(setting -> settings.items(setting).stream()
                         .filter(item -> item.endsWith("/"))
-                        .map(item -> Finding.fail(
+                        .map(item -> CheckLine.fail(
                                 unit.label() + ": etcd stops at `" + item + "` in " + settings.written(setting)
                                         + " with `URL must not contain a path`",
                                 "remove the slash at its end")));
     }
 
-    private Stream<Finding> unreachable(String listen, String advertise) {
+    private Stream<CheckLine> unreachable(String listen, String advertise) {
         if (!settings.isKnown(listen)
                 || urls(listen).findAny().isEmpty()
                 || !urls(listen).allMatch(UrlFindings::isLoopback)) {
@@ -48,7 +48,7 @@ record UrlFindings(HostUnit unit, Settings settings) {
         return urls(advertise)
                 .filter(url -> !isLoopback(url))
                 .limit(1)
-                .map(url -> Finding.fail(
+                .map(url -> CheckLine.fail(
                         unit.label() + ": it advertises " + url
                                 + " and listens on localhost only, so nobody reaches it",
                         "add this host's IP address to " + settings.written(listen)));

@@ -1,7 +1,7 @@
 package dev.quorate.deploy.provision;
 
 import dev.quorate.core.cluster.Url;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ record ValueFindings(HostUnit unit, Settings settings) {
             List.of("listen-peer-urls", "listen-client-urls", "initial-advertise-peer-urls", "advertise-client-urls");
     private static final Pattern PLACEHOLDER = Pattern.compile("<[^<>%]+>");
 
-    List<Finding> list() {
-        var findings = new ArrayList<Finding>();
+    List<CheckLine> list() {
+        var findings = new ArrayList<CheckLine>();
         findings.addAll(quotes());
         findings.addAll(placeholders());
         findings.addAll(malformed());
@@ -41,33 +41,33 @@ record ValueFindings(HostUnit unit, Settings settings) {
         return values;
     }
 
-    private List<Finding> quotes() {
+    private List<CheckLine> quotes() {
         return values().entrySet().stream()
                 .filter(entry -> hasQuotes(entry.getValue()))
-                .map(entry -> Finding.fail(
+                .map(entry -> CheckLine.fail(
                         unit.label() + ": the value of " + entry.getKey() + " has quotes in it, which reach etcd: "
                                 + entry.getValue(),
                         "write the value without them; one pair around NAME=VALUE is all that systemd wants"))
                 .toList();
     }
 
-    private List<Finding> placeholders() {
+    private List<CheckLine> placeholders() {
         var left = values().values().stream()
                 .flatMap(value -> PLACEHOLDER.matcher(value).results())
                 .map(match -> match.group())
                 .collect(Collectors.toCollection(TreeSet::new));
         return left.isEmpty()
                 ? List.of()
-                : List.of(Finding.warn(
+                : List.of(CheckLine.warn(
                         unit.label() + ": still to be filled in: " + String.join(", ", left),
                         "write the values before a host gets the file"));
     }
 
-    private List<Finding> malformed() {
+    private List<CheckLine> malformed() {
         return URLS.stream()
                 .flatMap(setting -> settings.items(setting).stream()
                         .filter(item -> Url.parse(item).isEmpty() && !hasQuotes(item))
-                        .map(item -> Finding.fail(
+                        .map(item -> CheckLine.fail(
                                 unit.label() + ": `" + item + "` in " + settings.written(setting)
                                         + " is no URL of etcd",
                                 "write http://HOST:PORT or https://HOST:PORT")))
@@ -82,12 +82,12 @@ record ValueFindings(HostUnit unit, Settings settings) {
         return text.chars().anyMatch(c -> "“”„‘’".indexOf(c) >= 0);
     }
 
-    private List<Finding> schemes(String listen, String advertise) {
+    private List<CheckLine> schemes(String listen, String advertise) {
         var offered = schemes(listen);
         var told = schemes(advertise);
         return offered.isEmpty() || offered.containsAll(told)
                 ? List.of()
-                : List.of(Finding.fail(
+                : List.of(CheckLine.fail(
                         unit.label() + ": " + settings.written(advertise) + " says " + String.join(" and ", told)
                                 + ", and " + settings.written(listen) + " listens with "
                                 + String.join(" and ", offered),
@@ -105,7 +105,7 @@ record ValueFindings(HostUnit unit, Settings settings) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private List<Finding> mixedList() {
+    private List<CheckLine> mixedList() {
         var listed = InitialCluster.of(settings).urls().stream()
                 .map(Url::scheme)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -113,34 +113,34 @@ record ValueFindings(HostUnit unit, Settings settings) {
         listed.addAll(own);
         return listed.size() < 2
                 ? List.of()
-                : List.of(Finding.fail(
+                : List.of(CheckLine.fail(
                         unit.label() + ": http and https are mixed among the peers",
                         "write the one that the running members have, in initial-cluster and for this host"));
     }
 
-    private List<Finding> certificate(String listen, String peer) {
+    private List<CheckLine> certificate(String listen, String peer) {
         var secure = schemes(listen).contains("https");
         var automatic = settings.value(peer + "auto-tls").filter("true"::equals).isPresent();
         if (secure && !automatic && !(settings.has(peer + "cert-file") && settings.has(peer + "key-file"))) {
-            return List.of(Finding.fail(
+            return List.of(CheckLine.fail(
                     unit.label() + ": " + settings.written(listen) + " is https, without " + peer + "cert-file and "
                             + peer + "key-file",
                     "write both, and " + peer + "trusted-ca-file as on the other members"));
         }
         return !secure && !schemes(listen).isEmpty() && settings.has(peer + "cert-file")
-                ? List.of(Finding.warn(
+                ? List.of(CheckLine.warn(
                         unit.label() + ": " + settings.written(peer + "cert-file") + " is set, and "
                                 + settings.written(listen) + " is plain http, which ignores it",
                         "write https, if the other members have it"))
                 : List.of();
     }
 
-    private List<Finding> wrappedName() {
+    private List<CheckLine> wrappedName() {
         var unset = unit.read().stream()
                 .flatMap(part -> part.text().all("UnsetEnvironment").stream())
                 .anyMatch(entry -> Words.ofAssignments(entry.value()).words().contains("ETCD_NAME"));
         return settings.isWrapped() && settings.flags().values().containsKey("name") && !unset && !unit.isWhole()
-                ? List.of(Finding.warn(
+                ? List.of(CheckLine.warn(
                         unit.label() + ": --name is given beside the ETCD_NAME=%m of Container Linux's own unit, which"
                                 + " etcd 3.4 and newer refuse; Flatcar's wrapper takes it away",
                         "add a drop-in with [Service] and UnsetEnvironment=ETCD_NAME"))

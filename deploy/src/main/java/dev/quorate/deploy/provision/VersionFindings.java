@@ -3,24 +3,24 @@ package dev.quorate.deploy.provision;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Finds settings that other etcd versions understand but this version does not.
 record VersionFindings(HostUnit unit, Settings settings, Version version) {
-    List<Finding> list() {
-        var findings = new ArrayList<Finding>();
+    List<CheckLine> list() {
+        var findings = new ArrayList<CheckLine>();
         settings.flags()
                 .values()
                 .keySet()
                 .forEach(flag -> DroppedFlags.of(flag, version)
-                        .ifPresent(dropped -> findings.add(Finding.fail(
+                        .ifPresent(dropped -> findings.add(CheckLine.fail(
                                 unit.label() + ": etcd " + dropped.since() + " and newer stop at --" + flag
                                         + ", which they do not know",
                                 "remove it"))));
         if (settings.variables().containsKey("ETCD_DISCOVERY") && VersionEffect.DISCOVERY_IGNORED.in(version)) {
-            findings.add(Finding.fail(
+            findings.add(CheckLine.fail(
                     unit.label() + ": etcd " + version + " " + VersionEffect.DISCOVERY_IGNORED.effect() + " ("
                             + VersionEffect.DISCOVERY_IGNORED.source() + ")",
                     VersionEffect.DISCOVERY_IGNORED.remedy()));

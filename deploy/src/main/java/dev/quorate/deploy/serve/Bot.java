@@ -225,8 +225,8 @@ final class Bot {
         ports.open().forEach(opened::push);
         return Watched.of(
                 cluster.inventory(),
-                new FencedEtcd(ports.etcd(), this::mayAct),
-                new FencedHosts(ports.hosts(), this::mayAct),
+                new LeaderOnlyEtcd(ports.etcd(), this::mayAct),
+                new LeaderOnlyHosts(ports.hosts(), this::mayAct),
                 new SystemResolver());
     }
 

@@ -63,7 +63,7 @@ final class CheckupTest {
     private List<String> lines(ScriptedPorts scripted, Duration deadline) throws InterruptedException {
         return new Checkup(configuration(), List.of(scripted.watch()), deadline, new WallClock())
                 .findings().stream()
-                        .map(Finding::line)
+                        .map(CheckLine::line)
                         .map(line -> line.replace(folder.folder().toString(), "FOLDER"))
                         .toList();
     }
@@ -142,7 +142,7 @@ final class CheckupTest {
                 Optional.of(new ClusterId(0xfeed)));
         var connected = new ConnectedCluster(inventory, seen.etcd(), seen.hosts());
         assertThat(new Checkup(configuration(), List.of(connected), Duration.ofSeconds(30), new WallClock())
-                        .findings().stream().map(Finding::line))
+                        .findings().stream().map(CheckLine::line))
                 .contains("fail  cluster prod-eu: it answers as cdf8, and the configuration pins feed  - correct the"
                         + " endpoints, or cluster-id if the cluster was rebuilt");
     }
@@ -160,7 +160,7 @@ final class CheckupTest {
         var name = watched.inventory().name();
 
         assertThat(new EndpointFindings(name, Optional.of(other), restored).of(views))
-                .noneMatch(Finding::fails);
+                .noneMatch(CheckLine::fails);
         assertThat(new EndpointFindings(name, Optional.of(answers), back).of(views))
                 .anyMatch(one -> one.line().contains("the id that it had before it was restored as feed"));
     }
@@ -291,7 +291,7 @@ final class CheckupTest {
                         + " started where less than 512 MiB are free");
         assertThat(StoreFindings.space(new Disk.Room("/var/lib/quorate", 1L << 30, 10L << 30))
                         .level())
-                .isEqualTo(Finding.Level.WARN);
+                .isEqualTo(CheckLine.Level.WARN);
         assertThat(StoreFindings.space(new Disk.Room("/var/lib/quorate", 4L << 30, 10L << 30))
                         .line())
                 .isEqualTo("ok    store: 4096 MiB of 10240 MiB are free in /var/lib/quorate");
@@ -347,24 +347,24 @@ final class CheckupTest {
     void the_rehearsal_cluster_is_healthy_and_a_killed_member_is_found() throws InterruptedException {
         var cluster = new SimulatedCluster(
                 new ClusterName("rehearsal"), 3, new SettableClock(Instant.parse("2026-11-22T02:11:42Z")));
-        assertThat(rehearsed(cluster)).filteredOn(Finding::fails).isEmpty();
+        assertThat(rehearsed(cluster)).filteredOn(CheckLine::fails).isEmpty();
         cluster.kill(2);
         assertThat(rehearsed(cluster))
-                .filteredOn(Finding::fails)
-                .extracting(Finding::what)
+                .filteredOn(CheckLine::fails)
+                .extracting(CheckLine::what)
                 .singleElement()
                 .asString()
                 .startsWith("endpoint http://10.0.1.2:2379 of rehearsal: ");
     }
 
-    private List<Finding> rehearsed(SimulatedCluster cluster) throws InterruptedException {
+    private List<CheckLine> rehearsed(SimulatedCluster cluster) throws InterruptedException {
         var connected = new ConnectedCluster(cluster.inventory(List.of("console:ops")), cluster, cluster);
         return new Checkup(configuration(), List.of(connected), Duration.ofSeconds(30), new WallClock()).findings();
     }
 
     @Test
     void a_finding_is_one_object_with_its_time() {
-        assertThat(Finding.warn("odd", "look")
+        assertThat(CheckLine.warn("odd", "look")
                         .json(Instant.parse("2026-11-22T02:11:42Z"))
                         .toString())
                 .isEqualTo("{\"at\":\"2026-11-22T02:11:42Z\",\"kind\":\"finding\",\"state\":\"warn\",\"text\":\"odd\","

@@ -68,7 +68,7 @@ final class DrillsTest {
         var own = cluster.inventory(List.of());
         var inventory = new Inventory(new ClusterName(name), own.endpoints(), List.of(), List.of(), own.id(), manager);
         return drills.of(new ConnectedCluster(inventory, cluster, new Hosts())).stream()
-                .map(Finding::line)
+                .map(CheckLine::line)
                 .toList();
     }
 
@@ -155,7 +155,7 @@ final class DrillsTest {
 
         assertThat(drills.doubles())
                 .singleElement()
-                .extracting(Finding::line)
+                .extracting(CheckLine::line)
                 .asString()
                 .startsWith("fail  cluster other: it is the same etcd as lab; both have the etcd on 10.0.1.1");
     }
@@ -177,7 +177,7 @@ final class DrillsTest {
         cluster = simulated(3, new Version(3, 4, 23));
         lines("other", Optional.empty());
 
-        assertThat(drills.doubles()).extracting(Finding::level).containsExactly(Finding.Level.WARN);
+        assertThat(drills.doubles()).extracting(CheckLine::level).containsExactly(CheckLine.Level.WARN);
 
         var from = cluster.inventory(List.of()).endpoints().getFirst();
         var _ = cluster.call(new EtcdCall.MoveLeader(cluster.memberOn(2)), from, Duration.ofSeconds(1));

@@ -119,7 +119,7 @@ final class SlackFindingsTest {
     private List<String> lines() {
         var read = ConfigurationFile.read(folder.file());
         return ServiceFindings.of(read, read.chats().services().getFirst(), new WallClock()).stream()
-                .map(Finding::line)
+                .map(CheckLine::line)
                 .toList();
     }
 }

@@ -2,7 +2,7 @@ package dev.quorate.deploy.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,7 +175,7 @@ final class FileCheckTest {
         var unit = new HostUnit("etcd2", "etcd2.service", List.of(etc, run));
         assertThat(Computed.of(unit).environment()).containsEntry("A", "etc");
         assertThat(new PlaceFindings(unit).list())
-                .extracting(Finding::line)
+                .extracting(CheckLine::line)
                 .anyMatch(line -> line.startsWith("fail  run: etc has the same name and hides it"));
     }
 

@@ -1,6 +1,6 @@
 package dev.quorate.deploy.provision;
 
-import dev.quorate.deploy.check.Finding;
+import dev.quorate.deploy.check.CheckLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ record Folder(Path path, List<LiveCluster> clusters) {
     List<String> said(Path... files) {
         return new FileCheck(clusters)
                 .findings(List.of(files)).stream()
-                        .map(Finding::line)
+                        .map(CheckLine::line)
                         .map(line -> line.replace(path + "/", "").replace(path.toString(), "FOLDER"))
                         .toList();
     }

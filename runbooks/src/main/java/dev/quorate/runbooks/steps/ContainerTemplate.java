@@ -47,7 +47,7 @@ record ContainerTemplate(Refusals refusals, Address at, HostView.UnitFacts unit,
         var arguments = new ArrayList<>(words.subList(0, run.imageAt()));
         settings.forEach((variable, value) -> arguments.add("--env=" + variable + "=" + value));
         arguments.add(run.image());
-        arguments.addAll(EnvironmentTemplate.without(run.command(), dropped));
+        arguments.addAll(EnvironmentOverrides.without(run.command(), dropped));
         var variables = new TreeMap<>(container.environment());
         variables.putAll(settings);
         return fit(Overrides.execStart(arguments), Optional.empty(), arguments, variables);
@@ -57,7 +57,7 @@ record ContainerTemplate(Refusals refusals, Address at, HostView.UnitFacts unit,
         if (settings.keySet().stream().anyMatch(key -> container.environment().containsKey(key))) {
             return unfit("has a manifest with bootstrap settings under `env`");
         }
-        var command = new ArrayList<>(EnvironmentTemplate.without(container.command(), dropped));
+        var command = new ArrayList<>(EnvironmentOverrides.without(container.command(), dropped));
         settings.forEach((variable, value) -> command.add("--" + Bootstrap.key(variable) + "=" + value));
         var list = command.stream()
                 .map(word -> "      \""

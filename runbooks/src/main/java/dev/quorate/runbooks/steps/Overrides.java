@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /// The temporary drop-in with which a member starts once, and what systemd must compute from it.
 ///
 /// A setting is changed where it is defined, because etcd refuses a flag together with its variable and ignores both
-/// if there is a configuration file: see EnvironmentTemplate and FileTemplate.
+/// if there is a configuration file: see EnvironmentOverrides and FileTemplate.
 ///
 /// - `companion`: a settings file that the drop-in names, used where the drop-in's variables would be overridden
 /// - `computed`: the settings with the drop-in in place
@@ -58,7 +58,7 @@ public record Overrides(String path, String content, Optional<Companion> compani
                 place,
                 unit.configFile().isPresent()
                         ? new FileTemplate(refusals, at, unit, place.owner(), stamp).with(bootstrap)
-                        : new EnvironmentTemplate(refusals, at, unit, stamp).with(bootstrap));
+                        : new EnvironmentOverrides(refusals, at, unit, stamp).with(bootstrap));
     }
 
     /// Disables the start timeout. With it, the transfer of a large database would be restarted again and again.
@@ -88,7 +88,7 @@ public record Overrides(String path, String content, Optional<Companion> compani
                 place,
                 unit.configFile().isPresent()
                         ? new FileTemplate(refusals, at, unit, place.owner(), stamp).forced(settings)
-                        : new EnvironmentTemplate(refusals, at, unit, stamp).forced(settings));
+                        : new EnvironmentOverrides(refusals, at, unit, stamp).forced(settings));
     }
 
     /// With a configuration file, etcd ignores every setting that a drop-in could make.

@@ -54,14 +54,14 @@ final class BotConnection implements AutoCloseable {
         this.deadline = System.nanoTime() + options.reconnectTimeout().toNanos();
     }
 
-    static BotConnection open(ClientOptions options, Consumer<Event> events) throws NoBot {
+    static BotConnection open(ClientOptions options, Consumer<Event> events) throws BotUnreachable {
         try {
             var connection = new BotConnection(options, events, connect(options));
             connection.hello();
             connection.listener.start();
             return connection;
         } catch (IOException e) {
-            throw NoBot.at(options.socket(), e);
+            throw BotUnreachable.at(options.socket(), e);
         }
     }
 

@@ -35,7 +35,7 @@ public final class ConsoleClient {
                 return InteractiveSession.onThisTerminal(options);
             }
             return command.get().equals(EACH_LINE) ? sayEachLine() : say(command.get());
-        } catch (NoBot e) {
+        } catch (BotUnreachable e) {
             return complain(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -43,7 +43,7 @@ public final class ConsoleClient {
         }
     }
 
-    private int say(String command) throws NoBot, InterruptedException {
+    private int say(String command) throws BotUnreachable, InterruptedException {
         return new ScriptSession(options, command, out, err).run();
     }
 
@@ -70,12 +70,12 @@ public final class ConsoleClient {
     private int sayOneOfMany(String command) throws InterruptedException {
         try {
             return say(command);
-        } catch (NoBot e) {
+        } catch (BotUnreachable e) {
             return complain(e);
         }
     }
 
-    private int complain(NoBot why) {
+    private int complain(BotUnreachable why) {
         err.println("quorate: " + why.getMessage());
         return ExitCode.USAGE;
     }

@@ -28,7 +28,7 @@ final class InteractiveSession {
         this.transcript = new Transcript(new LineColors(options.color() && prompt.isAnsiTerminal()));
     }
 
-    static int onThisTerminal(ClientOptions options) throws NoBot {
+    static int onThisTerminal(ClientOptions options) throws BotUnreachable {
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
             return new InteractiveSession(options, terminal).run();
         } catch (IOException e) {
@@ -36,7 +36,7 @@ final class InteractiveSession {
         }
     }
 
-    int run() throws NoBot {
+    int run() throws BotUnreachable {
         try (var connection = BotConnection.open(options, this::on)) {
             prompt.completeWith(connection::complete);
             Thread.ofVirtual().name("console-seconds").start(this::countSeconds);

@@ -33,7 +33,7 @@ final class ScriptSession {
                 System.nanoTime() + options.timeout().map(Duration::toNanos).orElse(Long.MAX_VALUE / 2);
     }
 
-    int run() throws NoBot, InterruptedException {
+    int run() throws BotUnreachable, InterruptedException {
         try (var connection = BotConnection.open(options, this::enqueue)) {
             while (true) {
                 var left = until - System.nanoTime();

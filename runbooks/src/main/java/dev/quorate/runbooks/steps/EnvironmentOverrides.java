@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /// Overrides for units configured by variables and flags. Removes bootstrap flags from ExecStart, unsets bootstrap
 /// variables, and puts the new values into the environment: since 3.4 a flag together with its variable is fatal. If
 /// the unit reads an EnvironmentFile, the values go into another one after it, because a file overrides a variable.
-record EnvironmentTemplate(Refusals refusals, Address at, HostView.UnitFacts unit, String stamp) {
+record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts unit, String stamp) {
     Overrides.Made with(Bootstrap bootstrap) {
         if (!Address.isValid(bootstrap.name())) {
             return Overrides.unfit(refusals, at, unit, "gives the member a name that would have to be quoted");

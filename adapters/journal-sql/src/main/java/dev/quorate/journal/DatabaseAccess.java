@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 /// Guards every database access. It decides whether the database may be read or written now, and turns database errors
 /// into a sentence about this database.
-interface AccessGuard {
+interface DatabaseAccess {
     <T> T asked(Supplier<T> question);
 
     /// Runs a query whose failure has no further consequences.

@@ -2,10 +2,10 @@ package dev.quorate.core.run;
 
 /// A line that the bot inserts into a host's output to say what is missing and how much. It stays visible even if the
 /// lines around it are omitted.
-public final class Remark {
+public final class GapMarker {
     private static final String SIGN = "[quorate: ";
 
-    private Remark() {}
+    private GapMarker() {}
 
     public static String of(String text) {
         return SIGN + text + "]";

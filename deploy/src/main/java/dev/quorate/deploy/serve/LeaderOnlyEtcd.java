@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 
 /// Refuses changes to etcd once this bot has lost leadership. The database cannot keep a stalled bot away from etcd,
 /// so the bot checks its own clock right before each change.
-record FencedEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort {
+record LeaderOnlyEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort {
     static final Outcome LEADS_NO_MORE =
             new Outcome.Refused("this bot does not lead any more, so it did nothing; the one that leads looks");
 

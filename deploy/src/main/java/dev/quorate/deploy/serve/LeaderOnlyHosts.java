@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Refuses actions on hosts once this bot has lost leadership, like FencedEtcd.
-record FencedHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
+/// Refuses actions on hosts once this bot has lost leadership, like LeaderOnlyEtcd.
+record LeaderOnlyHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
     @Override
     public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
         return hosts.look(host, focus, deadline);
@@ -38,14 +38,14 @@ record FencedHosts(HostPort hosts, BooleanSupplier mayAct) implements HostPort {
 
     @Override
     public Outcome act(Action.OnHost action, Duration deadline) {
-        return mayAct.getAsBoolean() ? hosts.act(action, deadline) : FencedEtcd.LEADS_NO_MORE;
+        return mayAct.getAsBoolean() ? hosts.act(action, deadline) : LeaderOnlyEtcd.LEADS_NO_MORE;
     }
 
     @Override
     public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
         return mayAct.getAsBoolean()
                 ? hosts.actAndLook(action, focus, deadline)
-                : Acted.blindly(FencedEtcd.LEADS_NO_MORE);
+                : Acted.blindly(LeaderOnlyEtcd.LEADS_NO_MORE);
     }
 
     @Override

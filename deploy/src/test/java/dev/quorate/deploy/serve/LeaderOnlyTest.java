@@ -19,15 +19,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /// A bot that has lost the lead can still look, but cannot act.
-final class FencedTest {
+final class LeaderOnlyTest {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final Url ENDPOINT = new Url("http", "10.0.1.1", 2379);
 
     private final AtomicBoolean leads = new AtomicBoolean(true);
     private final SimulatedCluster cluster =
             new SimulatedCluster(new ClusterName("lab"), 3, new SettableClock(Instant.EPOCH));
-    private final FencedEtcd etcd = new FencedEtcd(cluster, leads::get);
-    private final FencedHosts hosts = new FencedHosts(cluster, leads::get);
+    private final LeaderOnlyEtcd etcd = new LeaderOnlyEtcd(cluster, leads::get);
+    private final LeaderOnlyHosts hosts = new LeaderOnlyHosts(cluster, leads::get);
 
     private Outcome removes() {
         return etcd.call(new EtcdCall.Remove(cluster.memberOn(2)), ENDPOINT, DEADLINE);

@@ -4,14 +4,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.notice.Escaped;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/// The result of one check. `instead` says what to do, and is empty if nothing needs doing.
-public record Finding(Level level, String what, String instead, List<dev.quorate.core.finding.Finding> causes) {
+/// One line of `quorate check`. `instead` says what to do, and is empty if nothing needs doing.
+public record CheckLine(Level level, String what, String instead, List<Finding> causes) {
     /// A FAIL makes the whole check fail.
     public enum Level {
         OK,
@@ -23,34 +24,34 @@ public record Finding(Level level, String what, String instead, List<dev.quorate
         }
     }
 
-    public Finding {
+    public CheckLine {
         what = Escaped.line(what);
         instead = Escaped.line(instead);
     }
 
-    public Finding(Level level, String what, String instead) {
+    public CheckLine(Level level, String what, String instead) {
         this(level, what, instead, List.of());
     }
 
     /// A finding of `diagnose`. It only warns: what keeps the bot from working has a check of its own.
-    static Finding of(ClusterName cluster, dev.quorate.core.finding.Finding cause) {
-        return new Finding(
+    static CheckLine of(ClusterName cluster, Finding cause) {
+        return new CheckLine(
                 Level.WARN,
                 "cluster " + cluster + ": " + cause.summary(),
                 cause.cures().isEmpty() ? "" : FindingText.firstCure(cause),
                 List.of(cause));
     }
 
-    public static Finding ok(String what) {
-        return new Finding(Level.OK, what, "");
+    public static CheckLine ok(String what) {
+        return new CheckLine(Level.OK, what, "");
     }
 
-    public static Finding warn(String what, String instead) {
-        return new Finding(Level.WARN, what, instead);
+    public static CheckLine warn(String what, String instead) {
+        return new CheckLine(Level.WARN, what, instead);
     }
 
-    public static Finding fail(String what, String instead) {
-        return new Finding(Level.FAIL, what, instead);
+    public static CheckLine fail(String what, String instead) {
+        return new CheckLine(Level.FAIL, what, instead);
     }
 
     public boolean fails() {

@@ -6,15 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The client could not connect to a bot. The message is one line for the person at the terminal.
-final class NoBot extends Exception {
+final class BotUnreachable extends Exception {
     private static final long serialVersionUID = 1;
 
-    private NoBot(String message, Throwable cause) {
+    private BotUnreachable(String message, Throwable cause) {
         super(message, cause);
     }
 
-    static NoBot at(Path socket, IOException cause) {
-        return new NoBot(why(socket, cause), cause);
+    static BotUnreachable at(Path socket, IOException cause) {
+        return new BotUnreachable(why(socket, cause), cause);
     }
 
     private static String why(Path socket, IOException cause) {
