@@ -66,7 +66,7 @@ final class Calls {
             return Replies.late(within);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Outcome.Unknown("the bot was told to stop while it waited for the answer");
+            return new Outcome.Unknown("the bot was shut down while it waited for the answer");
         }
     }
 
@@ -116,7 +116,7 @@ final class Calls {
                     .filter(which)
                     .toList();
             raised.forEach(alarm -> etcd.alarm(Dialect.withoutAlarm(alarm)));
-            return done("took away " + raised.size() + (raised.size() == 1 ? " alarm" : " alarms") + kind);
+            return done("disarmed " + raised.size() + (raised.size() == 1 ? " alarm" : " alarms") + kind);
         } finally {
             channel.shutdownNow();
         }
@@ -131,7 +131,7 @@ final class Calls {
             tried.add(leases.grant(LEASE_SECONDS));
         }
         session.await(CompletableFuture.anyOf(tried.toArray(CompletableFuture[]::new)));
-        return done("a write came through");
+        return done("a test write succeeded");
     }
 
     private static Outcome done(String note) {

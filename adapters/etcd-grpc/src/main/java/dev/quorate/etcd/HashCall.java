@@ -91,7 +91,7 @@ final class HashCall {
             return new DataHash.Compacted();
         }
         return failure.code() == Status.Code.UNIMPLEMENTED
-                ? new DataHash.Unable("its etcd has no hash of its keys")
+                ? new DataHash.Unable("its etcd cannot hash its keys")
                 : new DataHash.Failed(SilenceCause.of(thrown, endpoint, within).clause());
     }
 }

@@ -87,7 +87,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
                 sent(call, "PUT", "/v2/members/" + member.hex(), body(peerUrl), via, deadline);
             case EtcdCall.TryWrite _ -> HttpReplies.foreign(via, "no leases");
             case EtcdCall.Promote _ -> HttpReplies.foreign(via, "no learners");
-            case EtcdCall.MoveLeader _ -> HttpReplies.foreign(via, "no way to move a lead");
+            case EtcdCall.MoveLeader _ -> HttpReplies.foreign(via, "no leadership transfer");
             case EtcdCall.DisarmCorrupt _, EtcdCall.DisarmAlarms _ -> HttpReplies.foreign(via, "no alarms");
             case EtcdCall.Save _ -> HttpReplies.foreign(via, "no snapshots");
         };

@@ -61,7 +61,7 @@ final class HttpLook {
     Look.Seen seen() throws IOException, InterruptedException {
         var said = ReportedVersion.of(line.get("/version")).orElseThrow(() -> strange("tells no version of etcd"));
         if (line.get("/v2/config/local/proxy").isGood()) {
-            throw new Nothing(Silence.OTHER, "a proxy answers there, which hands on to some member what it is asked");
+            throw new Nothing(Silence.OTHER, "a proxy answers there, not a member");
         }
         var id = MemberId.parse(statistics().json().path("id").asText())
                 .orElseThrow(() -> strange("does not say which member it is"));

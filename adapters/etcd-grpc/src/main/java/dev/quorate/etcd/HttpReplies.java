@@ -26,11 +26,12 @@ final class HttpReplies {
                         "etcd does not accept " + Replies.subject(call) + quoted(answer) + "; nothing was changed.");
             case 401, 403 -> new Refused("etcd refused it, " + denial(answer) + "; nothing was changed.");
             case 404 ->
-                new Refused(Replies.subject(call) + " is not in the cluster: the id is wrong, or it has left; look at"
-                        + " the list of members.");
+                new Refused(Replies.subject(call)
+                        + " is not in the cluster: the id is wrong, or it has left. Ask `members`.");
             case 409 ->
-                new Refused(Replies.subject(call) + " is already in the cluster; look whether it is the one you want.");
-            case 410 -> new Refused(Replies.subject(call) + " was removed before, and a removed id never returns.");
+                new Refused(Replies.subject(call)
+                        + " is already in the cluster. Ask `members` to see whether it is the right one.");
+            case 410 -> new Refused(Replies.subject(call) + " was removed before, and etcd never reuses a member id.");
             default ->
                 new Unknown("etcd answered with status " + answer.status() + quoted(answer)
                         + ", so the change may or may not have been applied");

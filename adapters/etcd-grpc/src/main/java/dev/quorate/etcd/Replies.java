@@ -21,8 +21,8 @@ final class Replies {
         }
         return switch (failure.code()) {
             case NOT_FOUND ->
-                new Refused(subject(call) + " is not in the cluster: it was removed before, or the id is"
-                        + " wrong; look at the list of members.");
+                new Refused(subject(call)
+                        + " is not in the cluster: it was removed before, or the id is wrong. Ask `members`.");
             case FAILED_PRECONDITION -> unable(failure, via).orElseGet(() -> precondition(failure, call, via));
             case UNAVAILABLE -> unable(failure, via).orElseGet(() -> unavailable(failure, via, within));
             case RESOURCE_EXHAUSTED -> exhausted(failure, via);
@@ -44,7 +44,7 @@ final class Replies {
         var why = SilenceCause.of(thrown, via, within);
         return switch (why.kind()) {
             case TLS, DENIED ->
-                new Refused("I could not get in at " + via + ": " + why.clause() + "; nothing was sent.");
+                new Refused("I could not connect to " + via + ": " + why.clause() + "; nothing was sent.");
             case REFUSED, TIMEOUT, OTHER -> new NotNow(via + ": " + why.clause() + "; nothing was sent.");
         };
     }
@@ -76,10 +76,10 @@ final class Replies {
     /// the message decides.
     private static Optional<Outcome> unable(Failure failure, Url via) {
         if (failure.isNotCapable()) {
-            return Optional.of(new NotNow(via + " has just started and does not know yet what its cluster can do."));
+            return Optional.of(new NotNow(via + " has just started and does not know the cluster version yet."));
         }
         return failure.isFromLearner()
-                ? Optional.of(new Refused(via + " is a learner and takes no such call; use a voter's endpoint."))
+                ? Optional.of(new Refused(via + " is a learner and does not accept this call. Use a voter's endpoint."))
                 : Optional.empty();
     }
 
@@ -88,13 +88,14 @@ final class Replies {
             return new NotNow(subject(call) + " is not in sync with the leader yet.");
         }
         if (failure.says("can only promote a learner")) {
-            return new Refused(subject(call) + " is no learner, so there is nothing to promote.");
+            return new Refused(subject(call) + " is not a learner, so there is nothing to promote.");
         }
         if (failure.says("Peer URLs already exists") || failure.says("member ID already exist")) {
-            return new Refused(subject(call) + " is already in the cluster; look whether it is the one you want.");
+            return new Refused(
+                    subject(call) + " is already in the cluster. Ask `members` to see whether it is the right one.");
         }
         if (failure.says("too many learner members")) {
-            return new Refused("The cluster has a learner and takes no other; promote or remove that one first.");
+            return new Refused("etcd allows no further learner. Promote or remove the existing one first.");
         }
         if (isTooFewStarted(failure)) {
             return tooFewStarted();
@@ -103,9 +104,10 @@ final class Replies {
             return new Refused(via + " is not the leader; only the leader's own endpoint moves leadership.");
         }
         if (failure.says("bad leader transferee")) {
-            return new Refused(subject(call) + " is no voter of this cluster; pick a healthy voter.");
+            return new Refused(subject(call) + " is not a voter of this cluster. Pick a healthy voter.");
         }
-        return new Refused("etcd says the cluster is in no state for it" + quoted(failure) + "; nothing was changed.");
+        return new Refused(
+                "etcd says that the cluster is not ready for it" + quoted(failure) + "; nothing was changed.");
     }
 
     /// Clients usually retry on UNAVAILABLE, but etcd sends it both for refusals and for lost proposals.
@@ -125,7 +127,7 @@ final class Replies {
             return "the leader changed while etcd was deciding";
         }
         if (failure.says("timed out")) {
-            return "etcd gave up waiting for its own decision";
+            return "etcd timed out waiting for a quorum";
         }
         return failure.isFromEtcd()
                 ? "etcd broke off the call" + quoted(failure)

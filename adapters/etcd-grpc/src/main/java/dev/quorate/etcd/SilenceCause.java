@@ -48,7 +48,8 @@ record SilenceCause(Silence kind, String clause) {
                 .or(() -> late(failure, within))
                 .or(() -> failure.cause(UnresolvedAddressException.class).map(_ -> unresolved()))
                 .or(() -> unreachable(failure))
-                .orElseGet(() -> new SilenceCause(Silence.OTHER, "it closed the connection without a whole answer"));
+                .orElseGet(
+                        () -> new SilenceCause(Silence.OTHER, "it closed the connection in the middle of its answer"));
     }
 
     static SilenceCause late(Duration within) {
@@ -75,8 +76,8 @@ record SilenceCause(Silence kind, String clause) {
         return "permission denied: "
                 + switch (denial) {
                     case NO_USER -> "etcd asks for a user and none is configured";
-                    case WRONG_PASSWORD -> "etcd knows no such user and password";
-                    case TOKEN_REFUSED -> "it does not take the token of my login";
+                    case WRONG_PASSWORD -> "wrong user or password";
+                    case TOKEN_REFUSED -> "etcd rejects my login token";
                     case NOT_ROOT -> "the configured user needs the role root";
                 };
     }
@@ -142,12 +143,11 @@ record SilenceCause(Silence kind, String clause) {
                 endpoint.scheme().equals("http")
                         ? new SilenceCause(
                                 Silence.OTHER,
-                                "it closed the connection without an answer, as a member does that wants https:// or is"
-                                        + " stopping")
+                                "it closed the connection without an answer; it may need https://, or it is stopping")
                         : new SilenceCause(
                                 Silence.TLS,
-                                "it closed the connection around the TLS handshake, as a member does that speaks plain"
-                                        + " http:// or refuses our client certificate"));
+                                "it closed the connection during the TLS handshake; it may need http://, or it refuses"
+                                        + " our client certificate"));
     }
 
     private static String odd(Failure failure) {
@@ -161,7 +161,7 @@ record SilenceCause(Silence kind, String clause) {
             return "it is stopping";
         }
         if (failure.code() == Status.Code.CANCELLED) {
-            return "the look was broken off";
+            return "the request was canceled";
         }
         return failure.isFromEtcd()
                 ? "it answers with an error: " + failure.text()

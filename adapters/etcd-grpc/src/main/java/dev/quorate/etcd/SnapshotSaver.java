@@ -39,11 +39,12 @@ final class SnapshotSaver {
     Outcome save(String fileName, Session session, Url via, Duration still, EtcdPort.Transfer transfer)
             throws InterruptedException {
         if (!SnapshotDirectory.isName(fileName)) {
-            return new Refused(
-                    "\"" + fileName + "\" is no name for a snapshot file; use letters, digits, dots and dashes.");
+            return new Refused("\"" + fileName
+                    + "\" is not a valid name for a snapshot file. Use letters, digits, dots and dashes.");
         }
         if (snapshotDirectory.has(fileName)) {
-            return new Refused("There is a snapshot " + fileName + " already, and I overwrite none; use another name.");
+            return new Refused(
+                    "The snapshot " + fileName + " already exists, and I never overwrite one. Use another name.");
         }
         try (var part = snapshotDirectory.begin(fileName)) {
             try {
@@ -70,7 +71,7 @@ final class SnapshotSaver {
                     .getHeader();
             var end = arrived(stream.into(part, session.login()), part, still, transfer);
             if (end == End.BROKEN_OFF) {
-                return new NotNow("The snapshot was broken off as asked. None was kept.");
+                return new NotNow("The snapshot was canceled as asked. None was kept.");
             }
             if (end == End.STALLED) {
                 return new Refused(via + " sent nothing for " + still.toSeconds() + " s, after "
@@ -79,8 +80,8 @@ final class SnapshotSaver {
             return part.keep(new SnapshotDirectory.Origin(at, via, before.getRevision(), cluster(before)))
                     .<Outcome>map(kept -> new Outcome.Done(List.of("saved " + fileName + ": " + kept.bytes()
                             + " bytes, revision " + kept.revision() + ", SHA-256 " + kept.sha256())))
-                    .orElseGet(
-                            () -> new NotNow("What " + via + " sent does not fit its checksum; no snapshot was kept."));
+                    .orElseGet(() ->
+                            new NotNow("What " + via + " sent does not match its checksum; no snapshot was kept."));
         } catch (ExecutionException e) {
             part.rethrowFailure();
             return failed(Failure.of(e), via, still);
@@ -120,18 +121,18 @@ final class SnapshotSaver {
 
     private static Outcome failed(Failure failure, Url via, Duration within) {
         if (failure.code() == Status.Code.UNAVAILABLE && !failure.isNeverSent()) {
-            return new NotNow(via + " broke off before the snapshot was whole. None was kept.");
+            return new NotNow(via + " stopped before the snapshot was complete. None was kept.");
         }
         var why = SilenceCause.of(failure.causes().getFirst(), via, within);
         return switch (why.kind()) {
             case TIMEOUT -> late(via, within);
             case TLS, DENIED -> new Refused(via + " gives no snapshot: " + why.clause() + ".");
-            case REFUSED, OTHER -> new NotNow(via + " sent no whole snapshot: " + why.clause() + ". None was kept.");
+            case REFUSED, OTHER -> new NotNow(via + " sent no complete snapshot: " + why.clause() + ". None was kept.");
         };
     }
 
     private static Outcome late(Url via, Duration within) {
-        return new NotNow(via + " sent no whole snapshot within " + within.toSeconds() + " s. None was kept.");
+        return new NotNow(via + " sent no complete snapshot within " + within.toSeconds() + " s. None was kept.");
     }
 
     /// Reads the member's local view, without a quorum: a backup is needed most when the quorum is gone.

@@ -57,7 +57,7 @@ final class LoginTest {
         requireLogin();
         var wrong = as(Optional.of(new EtcdAccess.Login("root", () -> "guess")));
         assertThat(silent(wrong).kind()).isEqualTo(Silence.DENIED);
-        assertThat(silent(wrong).why()).isEqualTo("permission denied: etcd knows no such user and password");
+        assertThat(silent(wrong).why()).isEqualTo("permission denied: wrong user or password");
         assertThat(wrong.call(new EtcdCall.Add(peerUrl(), true), endpoint, DEADLINE))
                 .isInstanceOf(Outcome.Refused.class);
     }

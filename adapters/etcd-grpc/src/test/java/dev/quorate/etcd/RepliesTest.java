@@ -101,15 +101,16 @@ final class RepliesTest {
     @Test
     void a_member_that_is_not_there_is_named() {
         assertThat(words(reply(Status.NOT_FOUND.withDescription("etcdserver: member not found"), REMOVE)))
-                .isEqualTo("Member 1609b5a3a078c227 is not in the cluster: it was removed before, or the id is wrong;"
-                        + " look at the list of members.");
+                .isEqualTo(
+                        "Member 1609b5a3a078c227 is not in the cluster: it was removed before, or the id is wrong. Ask"
+                                + " `members`.");
     }
 
     @Test
     void a_peer_url_that_is_there_already_is_named() {
         assertThat(words(reply(precondition("etcdserver: Peer URLs already exists"), ADD)))
-                .isEqualTo("A member at http://10.0.1.2:2380 is already in the cluster; look whether it is the one you"
-                        + " want.");
+                .isEqualTo("A member at http://10.0.1.2:2380 is already in the cluster. Ask `members` to see whether it"
+                        + " is the right one.");
     }
 
     private static Status precondition(String words) {

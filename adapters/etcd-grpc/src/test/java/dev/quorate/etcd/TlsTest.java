@@ -114,8 +114,8 @@ final class TlsTest {
     void plain_http_to_a_member_that_wants_https_is_silence() {
         try (var etcd = etcd(tls(ours.ca(), ours))) {
             assertThat(silence(etcd, new Url("http", "127.0.0.1", endpoint().port())))
-                    .isEqualTo("OTHER: it closed the connection without an answer, as a member does that wants https://"
-                            + " or is stopping");
+                    .isEqualTo("OTHER: it closed the connection without an answer; it may need https://, or it is"
+                            + " stopping");
         }
     }
 

@@ -83,7 +83,8 @@ final class Dialer {
             return closed(
                     Obstacle.HOST_KEY,
                     "the known-hosts file " + settings.knownHosts() + " cannot be read",
-                    "Give it the hosts' keys, a line each as ssh-keyscan prints it, and let the bot's user read it.");
+                    "Put the host keys into it, one per line as ssh-keyscan prints them. Make it readable for the"
+                            + " bot's user.");
         }
         var client = new SSHClient(config);
         KeyProvider key;
@@ -211,19 +212,19 @@ final class Dialer {
                     return closed(
                             Obstacle.TIMEOUT,
                             "it does not answer on port " + port + " in time",
-                            "See whether the host is up and not frozen, and whether a firewall drops our packets.");
+                            "Check that the host is up and not frozen, and that no firewall drops our packets.");
                 }
                 case NoRouteToHostException _ -> {
                     return closed(
                             Obstacle.UNREACHABLE,
                             "there is no route to it",
-                            "See whether the host is powered on and its network is up.");
+                            "Check that the host is powered on and its network is up.");
                 }
                 case ConnectException _ -> {
                     return closed(
                             Obstacle.UNREACHABLE,
                             "it refuses connections on port " + port,
-                            "See whether sshd runs there and listens on that port.");
+                            "Check that sshd runs there and listens on that port.");
                 }
                 case UnknownHostException _ -> {
                     return closed(
@@ -234,15 +235,15 @@ final class Dialer {
         }
         return closed(
                 Obstacle.UNREACHABLE,
-                "it broke the connection off before we were logged in",
-                "See what sshd on the host logs: it may be starting or overloaded, want other ciphers, have closed"
-                        + " the account, or turn our address away (PerSourcePenalties).");
+                "it closed the connection before the login",
+                "Read sshd's log on the host. sshd may be starting or overloaded, need other ciphers, have locked the"
+                        + " account, or block our address (PerSourcePenalties).");
     }
 
     private static Closed rejected() {
         return closed(
                 Obstacle.LOGIN,
-                "its sshd turns our address away for a while, since logins from here have failed (PerSourcePenalties)",
+                "its sshd blocks our address for a while, after failed logins (PerSourcePenalties)",
                 "Wait up to 10 minutes, or restart sshd there. Fix what failed: its log names it. Then put the bot's"
                         + " address into PerSourcePenaltyExemptList in its sshd_config.");
     }

@@ -91,11 +91,11 @@ final class HostActions {
             case Action.Mount(_, var directory, _) ->
                 ScriptArguments.isPath(directory)
                         ? Optional.empty()
-                        : Optional.of("The mount point is not one that we may use");
+                        : Optional.of("The mount point has characters that I do not allow");
             case Action.ChangeOwner(_, var directory, var owner) ->
                 ScriptArguments.isUser(owner)
                         ? notAData(directory, "member")
-                        : Optional.of("The user's name is not one that we may use");
+                        : Optional.of("The user's name has characters that I do not allow");
             case Action.WriteSettings(_, var path, var owner, _) -> notOurSettings(path, owner);
             case Action.RemoveSettings(_, var path) -> notOurSettings(path, "root");
             case Action.MoveManifest(_, var from, var to) ->
@@ -184,13 +184,14 @@ final class HostActions {
         return switch (exited.status()) {
             case 0 -> done(action, rest);
             case HALF_DONE ->
-                new Outcome.Unknown(action.host() + ": only a part was done" + redaction.aside(exited.err()));
-            case OUT_OF_TIME, KILLED -> new Outcome.Unknown(action.host() + ": the command had not ended in time");
+                new Outcome.Unknown(
+                        action.host() + ": the command only partly succeeded" + redaction.aside(exited.err()));
+            case OUT_OF_TIME, KILLED -> new Outcome.Unknown(action.host() + ": the command timed out");
             case NOTHING_CHANGED -> refused(action, exited);
             // A signal on the host, for example at shutdown, can end a script at any point.
             default ->
                 new Outcome.Unknown(action.host() + ": the command ended with status " + exited.status()
-                        + ", which says neither that it is done nor that nothing was changed"
+                        + ", so I cannot tell whether it changed anything"
                         + redaction.aside(exited.err()));
         };
     }
@@ -232,21 +233,21 @@ final class HostActions {
     private Outcome reloaded(Action.OnHost action, String unit, List<String> lines) {
         var complaints = redaction.lines(Complaints.about(unit, lines).stream()).toList();
         return complaints.isEmpty()
-                ? new Outcome.Done(List.of("systemd read its files again and complains of nothing in " + unit))
-                : new Outcome.Refused(action.host() + ": systemd read its files again and complains: "
-                        + String.join("; ", complaints) + ".");
+                ? new Outcome.Done(List.of("systemd reloaded and has no complaints about " + unit))
+                : new Outcome.Refused(
+                        action.host() + ": systemd reloaded and complains: " + String.join("; ", complaints) + ".");
     }
 
     private static Optional<String> notAUnit(String unit) {
         return ScriptArguments.isUnit(unit)
                 ? Optional.empty()
-                : Optional.of("The name of the unit is not one that we may use");
+                : Optional.of("The name of the unit has characters that I do not allow");
     }
 
     private static Optional<String> notAData(String directory, String suffix) {
         return ScriptArguments.isPath(directory) && directory.indexOf('/', 1) > 0 && ScriptArguments.isSuffix(suffix)
                 ? Optional.empty()
-                : Optional.of("The data directory or the suffix is not one that we may use");
+                : Optional.of("The data directory or the suffix has characters that I do not allow");
     }
 
     private static Optional<String> notOurSettings(String path, String owner) {

@@ -109,7 +109,7 @@ final class Logs {
                 notRead(host + ": " + why + "; nothing was read. " + instead);
             case Answer.Lost(var obstacle, var why) ->
                 notRead(host + ": " + why + (obstacle == Obstacle.TIMEOUT ? "" : " while we read the log")
-                        + ". Ask again; reading is harmless.");
+                        + ". I only read there, so it is safe to ask again.");
             case Answer.Exited exited -> ended(stream, exited, host, link.user(), directory);
         };
     }
@@ -124,9 +124,9 @@ final class Logs {
                 stream.reading()
                         .map(reading -> settled(reading, stream, host, directory))
                         .orElseGet(() -> notRead(host + ": the log in " + directory + " did not arrive whole"
-                                + redaction.aside(exited.err()) + ". See whether its disk can be read."));
+                                + redaction.aside(exited.err()) + ". Check that its disk is readable."));
             case OUT_OF_TIME, KILLED ->
-                notRead(host + ": the log in " + directory + " was not read in time. See what slows the host down.");
+                notRead(host + ": the log in " + directory + " was not read in time. Check the load on the host.");
             default -> notRead(host + " refused: " + refusal(exited) + ".");
         };
     }
@@ -139,7 +139,7 @@ final class Logs {
             case WalEnd.Damaged(var why) ->
                 new Settled(new Damaged(
                         host + ": the log in " + directory + " is damaged: " + why
-                                + ". Take another survivor, or see what etcd says of a copy.",
+                                + ". Recover from another host, or try to start etcd on a copy of the data.",
                         database));
         };
     }

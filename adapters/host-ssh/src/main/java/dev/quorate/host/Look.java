@@ -210,8 +210,12 @@ final class Look {
             case Answer.NotSent(var obstacle, var why, var instead) ->
                 new Unseen(unreached(host, start, obstacle, why, instead));
             case Answer.Lost(var obstacle, var why) ->
-                new Unseen(
-                        unreached(host, start, obstacle, why + " while we looked", "Ask again; looking is harmless."));
+                new Unseen(unreached(
+                        host,
+                        start,
+                        obstacle,
+                        why + " while we looked",
+                        "I only read there, so it is safe to ask again."));
             case Answer.Exited exited -> read(host, link, exited, directory, known, start);
         };
     }
@@ -246,7 +250,7 @@ final class Look {
                     start,
                     Obstacle.OTHER,
                     "systemd does not answer there" + redaction.aside(report.text("unanswered")),
-                    "See whether systemd and D-Bus run on " + host + ": `systemctl status dbus`."));
+                    "Check that systemd and D-Bus run on " + host + ": `systemctl status dbus`."));
         }
         if (HostReading.isGarbled(report) || (!report.has("end") && exited.status() == 0)) {
             return new Unseen(unreadableReport(host, start));
@@ -256,8 +260,8 @@ final class Look {
                     host,
                     start,
                     Obstacle.TIMEOUT,
-                    "it took too long to look around there" + redaction.aside(exited.err()),
-                    "See what slows the host down."));
+                    "inspecting it timed out" + redaction.aside(exited.err()),
+                    "Check the load on the host."));
         }
         var remembered = known.filter(program -> program.path().equals(report.text("program")))
                 .filter(program -> program.stamp().equals(report.text("stamp")))
@@ -300,7 +304,7 @@ final class Look {
                 host,
                 start,
                 Obstacle.OTHER,
-                "what it answers to a look makes no sense",
+                "I cannot parse its answer",
                 "Log in there and see whether somebody has changed the host.");
     }
 

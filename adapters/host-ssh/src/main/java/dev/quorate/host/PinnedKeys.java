@@ -87,8 +87,8 @@ final class PinnedKeys extends OpenSSHKnownHosts {
     protected boolean hostKeyChangedAction(String host, PublicKey key) {
         objection = Optional.of(new Objection(
                 "its host key is not the pinned one: it shows " + described(key),
-                "Do not go on before you know why: the host was reinstalled, or something answers in its place. If it"
-                        + " was reinstalled, replace its line in the known-hosts file."));
+                "Find out why before you continue: the host was reinstalled, or another machine answers in its place."
+                        + " If it was reinstalled, replace its line in the known-hosts file."));
         return false;
     }
 

@@ -61,7 +61,8 @@ final class RemoteExecution {
             disconnect();
             return answer;
         } catch (InterruptedException e) {
-            var answer = hasBegun() ? lost("the bot is going down") : notSent(Obstacle.OTHER, "the bot is going down");
+            var answer =
+                    hasBegun() ? lost("the bot is shutting down") : notSent(Obstacle.OTHER, "the bot is shutting down");
             disconnect();
             Thread.currentThread().interrupt();
             return answer;
@@ -161,12 +162,12 @@ final class RemoteExecution {
     private static Answer heldBack() {
         return new Answer.NotSent(
                 Obstacle.TIMEOUT,
-                "our command could not begin there in time",
-                "See what holds it up: often sudo, which waits for a DNS or LDAP server that is gone.");
+                "our command did not start in time",
+                "Check whether sudo hangs there. It often waits for a DNS or LDAP server that is down.");
     }
 
     private static Answer notSent(Obstacle obstacle, String why) {
         return new Answer.NotSent(
-                obstacle, why, "See whether the host is up and not frozen, and whether a firewall drops our packets.");
+                obstacle, why, "Check that the host is up and not frozen, and that no firewall drops our packets.");
     }
 }

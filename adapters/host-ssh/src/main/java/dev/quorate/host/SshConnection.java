@@ -121,7 +121,7 @@ final class SshConnection implements AutoCloseable {
     private Dialer.Dialed dial(Deadline deadline, Consumer<SSHClient> trying) {
         if (!lock(deadline)) {
             return new Dialer.Closed(new Answer.NotSent(
-                    Obstacle.TIMEOUT, "connecting takes too long", "See whether the host is up and not frozen."));
+                    Obstacle.TIMEOUT, "connecting takes too long", "Check that the host is up and not frozen."));
         }
         try {
             var kept = client.get();
@@ -137,7 +137,7 @@ final class SshConnection implements AutoCloseable {
 
     private static Dialer.Closed goingDown() {
         return new Dialer.Closed(
-                new Answer.NotSent(Obstacle.OTHER, "the bot is going down", "Ask again when it is back."));
+                new Answer.NotSent(Obstacle.OTHER, "the bot is shutting down", "Ask again when it is back."));
     }
 
     private boolean lock(Deadline deadline) {

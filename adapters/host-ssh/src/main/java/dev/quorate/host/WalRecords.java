@@ -104,7 +104,9 @@ final class WalRecords {
         }
         return fits(record, sum)
                 ? new Whole(record.number(1), ProtoFields.of(record.bytes(3)), record.bytes(3))
-                : last && torn ? new Torn() : new Damaged("the record at byte " + start + " does not fit its checksum");
+                : last && torn
+                        ? new Torn()
+                        : new Damaged("the record at byte " + start + " does not match its checksum");
     }
 
     /// A piece ends with its record or with a sector.

@@ -68,7 +68,7 @@ final class BackUpDataTest {
         assertThat(backUp().status()).isZero();
         assertThat(backUp()).isEqualTo(new ScriptResult(0, "begun\n" + data + "/backup.x1 is there already\n", ""));
         Files.delete(data.resolve("backup.x1/member/snap/db"));
-        assertNo(backUp(), "does not fit its checksums");
+        assertNo(backUp(), "does not match its checksums");
     }
 
     @Test

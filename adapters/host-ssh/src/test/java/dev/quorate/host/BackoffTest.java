@@ -81,7 +81,7 @@ final class BackoffTest {
             Thread.ofVirtual().start(() -> turnAway(sshd, connections));
             var unreached = unreached(hosts);
             assertThat(unreached.obstacle()).isEqualTo(Obstacle.LOGIN);
-            assertThat(unreached.why()).contains("turns our address away for a while", "PerSourcePenalties");
+            assertThat(unreached.why()).contains("blocks our address for a while", "PerSourcePenalties");
             assertThat(unreached.instead()).contains("10 minutes", "PerSourcePenaltyExemptList");
             unreached(hosts);
             assertThat(connections).hasValue(1);

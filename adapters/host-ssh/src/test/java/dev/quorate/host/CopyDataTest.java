@@ -69,7 +69,7 @@ final class CopyDataTest {
     void a_copy_that_is_not_what_its_checksums_say_is_no_copy() throws Exception {
         assertThat(copy().status()).isZero();
         Files.writeString(data.resolve("member.x1/wal/0.wal"), "lag");
-        assertNo(copy(), "does not fit its checksums");
+        assertNo(copy(), "does not match its checksums");
     }
 
     @Test

@@ -143,7 +143,7 @@ final class LogsTest {
         });
         assertThat(((LogRead.Damaged) read()).why())
                 .contains("is damaged: the record at byte")
-                .contains("Take another survivor");
+                .contains("Recover from another host");
     }
 
     /// If the disk fails midway, the received part looks like a log whose last record is torn.

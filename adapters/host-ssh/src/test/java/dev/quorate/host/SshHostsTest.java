@@ -180,7 +180,7 @@ final class SshHostsTest {
             });
             var unreached = unreached();
             assertThat(unreached.obstacle()).isEqualTo(Obstacle.OTHER);
-            assertThat(unreached.why()).isEqualTo("what it answers to a look makes no sense");
+            assertThat(unreached.why()).isEqualTo("I cannot parse its answer");
         }
     }
 
@@ -236,7 +236,7 @@ final class SshHostsTest {
         var unreached = unreached();
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.HOST_KEY);
         assertThat(unreached.why()).contains("is not the pinned one").contains("SHA256:");
-        assertThat(unreached.instead()).startsWith("Do not go on before you know why");
+        assertThat(unreached.instead()).startsWith("Find out why before you continue");
         assertThat(host.logins()).isZero();
     }
 
@@ -271,8 +271,8 @@ final class SshHostsTest {
         });
         var unreached = unreached();
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.UNREACHABLE);
-        assertThat(unreached.why()).isEqualTo("it broke the connection off before we were logged in");
-        assertThat(unreached.instead()).contains("it may be starting").contains("closed the account");
+        assertThat(unreached.why()).isEqualTo("it closed the connection before the login");
+        assertThat(unreached.instead()).contains("it may be starting").contains("locked the account");
     }
 
     @Test
@@ -432,7 +432,8 @@ final class SshHostsTest {
         });
         assertThat(fence())
                 .isEqualTo(new Outcome.Unknown(
-                        "127.0.0.1: only a part was done (etcd2.service is masked, but stopping" + " it failed)"));
+                        "127.0.0.1: the command only partly succeeded (etcd2.service is masked, but stopping"
+                                + " it failed)"));
     }
 
     @Test

@@ -126,7 +126,7 @@ final class WalEndTest {
         assertThat(read(bytes))
                 .isInstanceOfSatisfying(
                         WalEnd.Damaged.class,
-                        damaged -> assertThat(damaged.why()).contains("does not fit its checksum"));
+                        damaged -> assertThat(damaged.why()).contains("does not match its checksum"));
     }
 
     @Test

@@ -61,7 +61,7 @@ final class RecordVerifier {
             throw e.getCause() instanceof RuntimeException fault ? fault : new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new JournalException("the record was not verified: the bot is going down", e);
+            throw new JournalException("the record was not verified: the bot is shutting down", e);
         }
     }
 

@@ -144,8 +144,7 @@ public final class Eligibility {
                 : asker.map(Person::name)
                         .filter(now -> !now.equals(name))
                         .map(now -> name + " asked for this plan, and the account is " + now
-                                + "'s in my configuration now: whoever asked is not known as the same person"
-                                + " any more.");
+                                + "'s in my configuration now. So I can no longer tell who asked.");
     }
 
     /// Returns one sentence on why the asker does not currently count as one of the required people.
@@ -163,7 +162,7 @@ public final class Eligibility {
         return flaw(request, person, account, now).map(flaw -> switch (flaw) {
             case NOT_KNOWN ->
                 account + ", from which " + person + " approved, is not known as " + person + " any more.";
-            case ASKER -> account + ", from which " + person + " approved, is an account of whoever asked.";
+            case ASKER -> account + ", from which " + person + " approved, belongs to the person who asked.";
             case OUTSIDER ->
                 person + ", who approved, is not in " + request.rule().groups() + " any more.";
             case IN_DOUBT -> lapsed(person, now.doubt().map(Refusal::why).orElse(""));

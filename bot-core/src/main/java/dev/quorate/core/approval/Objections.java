@@ -29,7 +29,7 @@ final class Objections {
                 ? no(
                         "Plan " + brief(request) + " was posted at " + Utc.day(request.posted())
                                 + ", and my clock says " + Utc.day(now)
-                                + ": it was set back, and nobody knows how old the plan is.",
+                                + ". The clock was set back, so I cannot tell how old the plan is.",
                         "Ask for a new plan.")
                 : no(
                         "Plan " + brief(request) + " expired at " + Utc.clock(request.expires()) + ".",
@@ -40,15 +40,15 @@ final class Objections {
         var asker = request.asker();
         return no(
                 person.equals(asker)
-                        ? asker + " asked for this plan; whoever asks never approves."
+                        ? asker + " asked for this plan, and nobody can approve their own plan."
                         : person + " speaks from an account of " + asker
-                                + ", who asked for this plan; whoever asks never approves.",
-                "Get somebody else of " + request.rule().groups() + " to say `approve " + brief(request) + "`.");
+                                + ", who asked for this plan. Nobody can approve their own plan.",
+                "Get somebody else in " + request.rule().groups() + " to say `approve " + brief(request) + "`.");
     }
 
     static Optional<Refusal> outsider(Request request, String person) {
         var groups = request.rule().groups();
-        return no(person + " is not in " + groups + ".", "Ask somebody of " + groups + ".");
+        return no(person + " is not in " + groups + ".", "Ask somebody in " + groups + ".");
     }
 
     static Optional<Refusal> unread(Request request, String why) {
@@ -86,7 +86,7 @@ final class Objections {
 
     static Optional<Refusal> unreasoned(Request request, List<Vote> counted) {
         return no(
-                "A " + request.plan().risk().word() + " plan needs a reason on record and the ask gave none.",
+                "A " + request.plan().risk().word() + " plan needs a reason on record, and the request gave none.",
                 "Say `" + Ruling.approval(request, counted) + "`.");
     }
 
@@ -102,15 +102,15 @@ final class Objections {
         return Optional.of(new Refusal(
                 "I did nothing.",
                 (touched
-                                ? "The plan was approved until " + Utc.day(request.expires()) + ", which is over"
+                                ? "The plan was approved until " + Utc.day(request.expires()) + ", which has passed"
                                 : "Nothing has been changed yet")
-                        + ", and " + asker + " asked for it: it goes on when somebody else says so, too.",
-                "Get somebody else of " + request.rule().groups() + " to say `" + word + "`."));
+                        + ", and " + asker + " asked for it. A second person must agree to continue.",
+                "Get somebody else in " + request.rule().groups() + " to say `" + word + "`."));
     }
 
     static String tooFew(Request request, Support support) {
         var people = support.people().keySet();
-        return "Nothing has been changed yet, and by their last word "
+        return "Nothing has been changed yet, and right now "
                 + (people.isEmpty() ? "nobody is" : "only " + String.join(", ", people) + " " + is(people.size()))
                 + " for it. It takes " + (request.rule().approvals() + 1) + " people, "
                 + request.rule().approvals()

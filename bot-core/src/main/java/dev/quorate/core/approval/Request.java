@@ -2,6 +2,7 @@ package dev.quorate.core.approval;
 
 import dev.quorate.core.plan.Plan;
 import java.time.Instant;
+import java.util.List;
 
 /// A plan submitted for approval, with the rule in force when it was posted, its expiry, and the ask's origin.
 public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Origin origin) {
@@ -27,6 +28,13 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
 
     /// `needs 1 of etcd-oncall, not alice`.
     public String needs() {
-        return "needs " + rule.approvals() + " of " + rule.groups() + ", not " + asker();
+        return needs(List.of());
+    }
+
+    /// What is still missing after these votes: `needs 1 more of etcd-oncall, not alice`.
+    public String needs(List<Vote> votes) {
+        var given = votes.stream().filter(Vote.Yes.class::isInstance).count();
+        return "needs " + (rule.approvals() - given) + (given > 0 ? " more" : "") + " of " + rule.groups() + ", not "
+                + asker();
     }
 }

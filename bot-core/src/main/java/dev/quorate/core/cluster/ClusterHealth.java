@@ -158,7 +158,7 @@ public sealed interface ClusterHealth permits Picture {
                 .toList();
         if (!denied.isEmpty()) {
             return new Blind(denied.stream()
-                    .map(view -> view.endpoint() + " lets nobody look: " + ((EndpointView.Silent) view).why() + ".")
+                    .map(view -> view.endpoint() + " refuses my requests: " + ((EndpointView.Silent) view).why() + ".")
                     .toList());
         }
         if (answered.isEmpty()) {
@@ -234,7 +234,7 @@ public sealed interface ClusterHealth permits Picture {
                 .orElse(
                         state.asked(member)
                                 ? "none of the configured endpoints answers as this member"
-                                : "no configured endpoint is at its address, so nobody asked it");
+                                : "no configured endpoint is at its address, so I did not ask it");
     }
 
     /// Returns contradictions between endpoints. Two linearizable reads in one look may differ while a change is being

@@ -200,10 +200,10 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     private Optional<String> apart(DataDirectory data) {
         var shared = data.database().map(DatabaseEnd::shared).orElse(Shared.UNKNOWN);
         if (shared == Shared.NO) {
-            return Optional.of("the cluster has another change at that revision");
+            return Optional.of("the cluster has a different write at that revision");
         }
         if (data.end().filter(end -> end.term() > cluster.term()).isPresent()) {
-            return Optional.of("its log is of a later term than the cluster has reached");
+            return Optional.of("its log has a later Raft term than the cluster");
         }
         return shared == Shared.UNKNOWN && holdsChanges(data) && isOlderThanAllOthers(data)
                 ? Optional.of("the healthy members' data was created after that")

@@ -62,7 +62,7 @@ public sealed interface DataComparison {
             var odd = odd();
             var who = odd.isEmpty()
                     ? "the voters hold different data and no majority agrees"
-                    : where(odd) + (odd.size() == 1 ? " holds" : " hold") + " other data than the majority";
+                    : where(odd) + (odd.size() == 1 ? " holds" : " hold") + " different data from the majority";
             return who + ": " + groups.stream().map(Group::words).collect(Collectors.joining("; "))
                     + furthest().map(most -> "; " + most.where() + " has more").orElse("");
         }
@@ -71,16 +71,17 @@ public sealed interface DataComparison {
         public String instead() {
             var odd = odd();
             if (odd.isEmpty()) {
-                return "Remove and replace none of them yet: save a snapshot of each (`etcdctl snapshot save`), compare"
-                        + " their keys, and keep the member that has what your clients need.";
+                return "Do not remove or replace any member yet. Save a snapshot of each with `etcdctl snapshot save`,"
+                        + " and compare their keys. Keep the member that has what your clients need.";
             }
             var cure = "`replace member " + odd.getFirst().where()
                     + "`: it gets the data of the majority, and its own is set aside.";
             return furthest()
                     .filter(most -> odd.contains(most.members().getFirst()))
                     .map(most -> "First save what only " + most.where()
-                            + " has, for clients may have been told that it is safe: `etcdctl snapshot save` at its"
-                            + " endpoint. To go on from its data, stop etcd there and ask `recover cluster from "
+                            + " has, because those writes may have been acknowledged: run `etcdctl snapshot save`"
+                            + " against its endpoint. To go on from its data, stop etcd there and ask `recover cluster"
+                            + " from "
                             + most.members().getFirst().where()
                             + "`. Replace it only if you know that the majority is right.")
                     .orElse("Ask " + cure);
@@ -134,7 +135,7 @@ public sealed interface DataComparison {
         var furthest = MemberData.furthest(all);
         var voters = health.voters().size();
         if (furthest.isEmpty()) {
-            return new Open("no healthy voter tells its revision");
+            return new Open("no healthy voter reports its revision");
         }
         var lacking =
                 all.stream().filter(member -> member.lacks(furthest.get())).toList();
@@ -208,7 +209,7 @@ public sealed interface DataComparison {
     private static Optional<String> open(MemberData member) {
         var where = member.member().where();
         return member.hash().flatMap(hash -> switch (hash) {
-            case DataHash.Failed(var why) -> Optional.of(where + " told no hash: " + why);
+            case DataHash.Failed(var why) -> Optional.of(where + " returned no hash: " + why);
             case DataHash.Behind _ -> Optional.of(where + " has not applied everything yet");
             case DataHash.Compacted _ -> Optional.of("a compaction ran while the members were hashed");
             case DataHash.Unable _, DataHash.Hashed _ -> Optional.empty();
@@ -217,7 +218,7 @@ public sealed interface DataComparison {
 
     private static Optional<String> unhashed(MemberData member) {
         return member.hash().isEmpty()
-                ? Optional.of("nobody was asked for it")
+                ? Optional.of("I did not request them")
                 : member.hash()
                         .filter(DataHash.Unable.class::isInstance)
                         .map(hash -> member.member().where() + ": " + ((DataHash.Unable) hash).why());

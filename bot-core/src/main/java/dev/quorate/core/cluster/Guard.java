@@ -46,7 +46,7 @@ public final class Guard {
     /// A change refused. `why` and `instead` are whole sentences.
     public record Objection(Reason reason, String why, String instead) {
         public Objection(Reason reason, String why) {
-            this(reason, why, "Fix that first, then ask again; `health` shows what I see.");
+            this(reason, why, "Ask `health`, and fix that first. Then ask again.");
         }
 
         /// For runbooks that name a reason by its code. New ones name the reason.
@@ -95,9 +95,7 @@ public final class Guard {
         }
         if (!during.holds()) {
             return change instanceof Change.Stop && before.voters() <= 2
-                    ? object(
-                            Reason.OUTAGE,
-                            "It would be an outage, and this plan has no consent to one: " + during.words() + ".")
+                    ? object(Reason.OUTAGE, "It would cause an outage: " + during.words() + ".")
                     : object(Reason.LOSES_QUORUM, "It would lose quorum: " + during.words() + ".");
         }
         if (change instanceof Change.RemoveMember(var id) && spendsHealthyVote(id, arithmetic)) {
@@ -125,7 +123,8 @@ public final class Guard {
             case Change.MoveLeader(_, var to) ->
                 now.member(to).filter(Member::voter).filter(now::healthy).isPresent()
                         ? Optional.empty()
-                        : object(Reason.LEADER, "Member " + to + " is no healthy voter and cannot take over the lead.");
+                        : object(
+                                Reason.LEADER, "Member " + to + " is not a healthy voter, so it cannot become leader.");
             case Change.AddLearner _, Change.AddVoter _, Change.Promote _ -> Optional.empty();
         };
     }
@@ -136,7 +135,7 @@ public final class Guard {
     }
 
     private static Optional<Objection> isLeader(MemberId id) {
-        return object(Reason.LEADER, "Member " + id + " leads the cluster; the lead has to move away first.");
+        return object(Reason.LEADER, "Member " + id + " is the leader. Leadership has to move first.");
     }
 
     private static Optional<Objection> alarms(Change.Guarded change, ClusterHealth.Clear now) {
@@ -167,17 +166,15 @@ public final class Guard {
 
     private static String whoIsRight(ClusterHealth.Clear now) {
         if (now.agreeing().isEmpty()) {
-            return "No majority of the voters is seen to hold the same data, so nobody can tell who is right: save a"
-                    + " snapshot of each (`etcdctl snapshot save`) and compare their keys before anybody changes the"
-                    + " members.";
+            return "I see no majority with the same data, so I cannot tell which member is right. Do not change the"
+                    + " members yet. Save a snapshot of each with `etcdctl snapshot save`, and compare their keys.";
         }
         return now.voters().stream()
                 .filter(member -> now.isOutsideMajority(member.id()))
                 .findFirst()
-                .map(odd -> odd.where() + " is not part of the majority that holds the same data: ask `replace member "
+                .map(odd -> odd.where() + " is not part of the majority that holds the same data. Ask `replace member "
                         + odd.where() + "`, then ask again.")
-                .orElse("All voters hold the same data now: take the alarm away with `etcdctl alarm disarm`, then ask"
-                        + " again.");
+                .orElse("All voters hold the same data now. Run `etcdctl alarm disarm`, then ask again.");
     }
 
     /// A full database blocks adding a member, but not removing one. With corrupt data, no member can be trusted.
@@ -226,12 +223,12 @@ public final class Guard {
                 .map(member -> new Objection(
                         Reason.UNFINISHED,
                         "Voter " + member.id() + " at " + member.where()
-                                + " was added but has never started; it counts in quorum.",
+                                + " was added but has never started. It still counts toward the quorum.",
                         takeOut(member)));
     }
 
     private static String takeOut(Member member) {
-        return "If nobody is adding it right now, ask `remove member " + member.id() + "`; then ask again.";
+        return "If nobody is adding it right now, ask `remove member " + member.id() + "`. Then ask again.";
     }
 
     private static Optional<Objection> secondAdd(Change.Guarded change, ClusterHealth.Clear now) {
@@ -241,7 +238,7 @@ public final class Guard {
                 .map(member -> new Objection(
                         Reason.UNFINISHED,
                         "The learner " + member.id() + " at " + member.where()
-                                + " was added before and is no voter yet; members are added one at a time.",
+                                + " is not a voter yet. I add one member at a time.",
                         takeOut(member)));
     }
 
@@ -252,7 +249,7 @@ public final class Guard {
                         .map(member -> new Objection(
                                 Reason.SPENDS_VOTE,
                                 "The learner " + member.id() + " at " + member.where()
-                                        + " does not answer; as a voter it would count and not vote."))
+                                        + " does not answer. Promoting it would add a voter that is down."))
                 : Optional.empty();
     }
 

@@ -22,7 +22,7 @@ public record KeptCopies(ClusterState seen) {
                         + (copy.revision() == 0
                                 ? " (I cannot read its revision)"
                                 : " (revision " + copy.revision() + ")")
-                        + "; I say so until that directory is moved away")
+                        + "; I repeat this until that directory is moved away")
                 .toList();
     }
 

@@ -55,7 +55,7 @@ public record StartSafety(ClusterState seen, Address host, ClusterId cluster, in
         return data.get()
                 .wal()
                 .map(log -> identity(log).or(() -> memory(data.get())).or(() -> beside(data.get())))
-                .orElseGet(() -> forgetful(data.get().path() + " on " + host + " holds no data of a member."));
+                .orElseGet(() -> forgetful(data.get().path() + " on " + host + " holds no data of any member."));
     }
 
     private Optional<Danger> identity(WalIdentity log) {

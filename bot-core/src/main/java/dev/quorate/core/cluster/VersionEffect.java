@@ -17,13 +17,13 @@ public enum VersionEffect {
             Moment.ANY_TIME,
             "3.5.0 to 3.5.2",
             "may leave its members with different data after a crash under load",
-            "compare the data with `health`, then install the newest 3.5 on one member after the other",
+            "compare the data with `health`, then install the newest 3.5 on one member at a time",
             "etcd-io/etcd#13766"),
     RESTART_PANICS(
             Moment.ANY_TIME,
             "3.6.0 to 3.6.3",
             "may panic at its next start once a promoted member was removed",
-            "install 3.6.4 or newer on every member before anybody restarts one",
+            "install 3.6.4 or newer on every member before you restart one",
             "etcd-io/etcd#20340"),
     ADD_WANTS_EVERYBODY(
             Moment.CHANGING_MEMBERS,
@@ -34,7 +34,7 @@ public enum VersionEffect {
     LEARNER_PANICS(
             Moment.CHANGING_MEMBERS,
             "3.5, 3.6",
-            "may let a learner panic that joins a cluster which it was removed from",
+            "may panic on a learner that rejoins a cluster it was removed from",
             "none is known: its log says `is out of range`",
             "etcd-io/etcd#21178"),
     LEARNER_LEAVES(
@@ -90,14 +90,14 @@ public enum VersionEffect {
     DEFRAG_CRASH_PARTS_REVISIONS(
             Moment.DEFRAGMENTING,
             "3.5.0 to 3.5.5",
-            "may count other revisions than the others after a crash while it defragments",
+            "may end up with different revisions after a crash during a defragmentation",
             "do not stop or restart it meanwhile, and compare the data with `health` afterwards",
             "etcd-io/etcd#14733"),
     DEFRAG_ERROR_PANICS(
             Moment.DEFRAGMENTING,
             "up to 3.4.34, 3.5.0 to 3.5.16",
             "may panic if a defragmentation fails, as on a full disk",
-            "see first that its disk has room for a second copy of the database",
+            "first check that its disk has room for a second copy of the database",
             "etcd-io/etcd#18842"),
     EMPTY_MAJORITY_FOUNDS(
             Moment.FOUNDING,
@@ -132,7 +132,7 @@ public enum VersionEffect {
     TOO_OLD_BESIDE_3_7(
             Moment.UPGRADING,
             "3.6.0 to 3.6.10",
-            "may not get along with members that run 3.7 already",
+            "may not work beside members that already run 3.7",
             "install the newest 3.6 on every member before the upgrade",
             "etcd.io/docs/v3.7/upgrades/upgrade_3_7");
 

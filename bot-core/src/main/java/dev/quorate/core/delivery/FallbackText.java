@@ -27,7 +27,7 @@ final class FallbackText {
             case Notice.HealthSeen seen -> seen.healthy() ? "The cluster is healthy." : "The cluster is not healthy.";
             case Notice.Refused _ -> "I did not do what was asked.";
             case Notice.Timed(var answer, _) -> gist(answer);
-            case Notice.Broken _ -> "Something of mine broke.";
+            case Notice.Broken _ -> "I hit an internal error.";
             case Notice.CardShown _,
                     Notice.PlanPreviewed _,
                     Notice.HostLines _,

@@ -57,7 +57,7 @@ final class DifferentData implements Detector {
                 : DIFFERS.on(
                         new Address(odd.getFirst().where()),
                         odd.stream().map(Member::where).collect(Collectors.joining(" and "))
-                                + (odd.size() == 1 ? " holds" : " hold") + " other data than the majority.");
+                                + (odd.size() == 1 ? " holds" : " hold") + " different data from the majority.");
         return finding.shownBy(different.groups().stream()
                         .map(group -> Clue.read(seen.at(), group.words()))
                         .toList())

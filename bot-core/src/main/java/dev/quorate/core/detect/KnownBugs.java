@@ -28,7 +28,7 @@ final class KnownBugs implements Detector {
             Severity.NOTE,
             "None, until a member crashes or restarts.",
             "This release of etcd has a bug that can strike at any time.",
-            "Install a release without it, on one member after the other.");
+            "Install a release without it, on one member at a time.");
     static final Code MIXED = new Code(
             "versions-mixed",
             Layer.CLUSTER,

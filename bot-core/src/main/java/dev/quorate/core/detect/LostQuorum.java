@@ -63,7 +63,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         if (!growing.isEmpty()) {
             return Optional.of(HIDDEN.at(new Subject.Bot(), "The cluster has a quorum, and only I cannot reach it.")
                     .shownBy(Clue.read(seen.at(), "the data on " + growing.getFirst() + " grows"))
-                    .curedBy(new Cure.ByHand("Stop nothing. Check the way from my host to etcd's client ports.")));
+                    .curedBy(new Cure.ByHand("Stop nothing. Check the network from my host to etcd's client ports.")));
         }
         var members = members();
         var majority = members.size() / 2 + 1;

@@ -59,7 +59,7 @@ final class ActionExecutor {
                 Acted.blindly(
                         seen.health() instanceof ClusterHealth.Clear health
                                 ? call(onCluster, seen, health, deadline, saving)
-                                : new Outcome.Refused("the cluster cannot be seen clearly now"));
+                                : new Outcome.Refused("I cannot see the cluster clearly right now"));
         };
     }
 
@@ -77,6 +77,6 @@ final class ActionExecutor {
                                         found.call(),
                                         found.via(),
                                         ElectionTimeout.on(seen.hosts()).forCall()))
-                .orElseGet(() -> new Outcome.Refused("the member or the leader that it needs is not there"));
+                .orElseGet(() -> new Outcome.Refused("the member or the leader is missing"));
     }
 }

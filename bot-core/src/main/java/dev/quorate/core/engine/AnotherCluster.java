@@ -81,7 +81,7 @@ final class AnotherCluster {
         return no(
                 seen,
                 why,
-                "Find out whose data that is. If somebody restored this cluster by hand and that is the result, write"
+                "Find out whose data that is. If somebody restored this cluster by hand, write"
                         + " `cluster-id: " + found
                         + "` under it in my configuration and reload me (`systemctl reload quorate`). If it is another"
                         + " cluster's, stop etcd there, rename its `member` directory, keep"
@@ -113,16 +113,16 @@ final class AnotherCluster {
                                         + " had.",
                                 "Run `" + unit.stopCommand() + "` on "
                                         + view.endpoint().address()
-                                        + ", which serves nobody now, and delete nothing. Then ask `health`: I compare"
-                                        + " its data with theirs.")));
+                                        + ", which serves no clients now. Delete nothing. Then ask `health`, and I"
+                                        + " compare its data with theirs.")));
     }
 
     private static String against(ClusterState seen, ClusterId found) {
-        return " cluster " + found + ", and I know it as " + seen.lineage().words() + ".";
+        return " cluster " + found + ", but I expect " + seen.lineage().words() + ".";
     }
 
     private static String pin(ClusterId found) {
-        return "; if it was rebuilt, write `cluster-id: " + found
+        return ". If it was rebuilt, write `cluster-id: " + found
                 + "` under it in my configuration and reload me (`systemctl reload quorate`).";
     }
 

@@ -64,7 +64,7 @@ final class ApproverCheck {
     private static Refusal unknown(People.Account account) {
         return new Refusal(
                 "The vote does not count.",
-                account + " cannot be looked up, and whoever cannot be looked up decides nothing.",
+                account + " cannot be looked up, so I cannot tell who that is.",
                 "Try again in a minute, or decide from another chat.");
     }
 

@@ -176,7 +176,7 @@ final class Asks {
     private static Refusal managed(Distribution manager, String runbook, ClusterState seen) {
         return new Refusal(
                 "I planned nothing for " + seen.name() + ".",
-                "Its etcd is run by " + manager.word() + ", which would undo or fight what I do.",
+                "Its etcd is run by " + manager.word() + ", which would undo my changes.",
                 manager.instead(runbook, seen.health() instanceof ClusterHealth.Clear));
     }
 

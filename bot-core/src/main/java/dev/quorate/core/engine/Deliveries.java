@@ -98,7 +98,7 @@ final class Deliveries {
     /// Reports an interrupted answer. A script that waits at a terminal can see that it was not answered.
     private void reportInterrupted(Incoming incoming) {
         var words = "I was interrupted while I answered `" + Escaped.line(incoming.text())
-                + "`; look at `status`, then say it again if it is not there.";
+                + "`. Ask `status`, and say it again if it is not listed.";
         end(incoming, isShared(incoming) ? new Notice.Broken("", words) : new Notice.Answered(words));
     }
 
@@ -109,8 +109,7 @@ final class Deliveries {
                     incoming,
                     new Notice.Refused(new Refusal(
                             "I did nothing.",
-                            "The bot that led when you said `" + Escaped.line(incoming.text())
-                                    + "` stopped before it handled this.",
+                            "The active bot stopped before it handled `" + Escaped.line(incoming.text()) + "`.",
                             "Say it again if you still mean it.")));
         }
     }

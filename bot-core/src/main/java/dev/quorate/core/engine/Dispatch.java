@@ -90,9 +90,9 @@ final class Dispatch {
             notifier.reportFailure(
                     incoming.place(),
                     "",
-                    "Something in me broke while I answered ("
+                    "I hit an internal error while I answered ("
                             + e.getClass().getSimpleName()
-                            + "). Ask `status` to see whether anything was begun, and tell my operator.");
+                            + "). Tell whoever runs me. Ask `status` to see whether anything has started.");
         }
     }
 

@@ -66,7 +66,7 @@ final class Doubles {
                             "Put " + other + " back, reload me, and end that run."))
                     .filter(_ -> share("boot", seen, run.request().plan().fingerprint()));
         }
-        var instead = "Wait for its end, or ask `status` in a room of " + other + ".";
+        var instead = "Wait until it ends, or ask `status` in a room of " + other + ".";
         return switch (known.getOrDefault(pair(queue, run), new Overlap.Unsure())) {
             case Overlap.Apart _ -> Optional.empty();
             case Overlap.Same(var why) ->
@@ -81,7 +81,7 @@ final class Doubles {
         return new Refusal(
                 "I did not start anything in " + queue.name() + ".",
                 same + " Run " + run.run() + " (plan " + run.digest() + ", "
-                        + run.state().word() + ") of " + entry(run) + " holds the cluster; there is one run at a time.",
+                        + run.state().word() + ") of " + entry(run) + " holds the cluster. I allow one run at a time.",
                 instead);
     }
 

@@ -271,7 +271,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
                     incoming.place(),
                     "",
                     "My record failed while I answered this: " + e.getMessage()
-                            + ". See to its disk; then `status` tells whether anything of this is on record.");
+                            + ". Check its disk. Then ask `status` to see whether this was recorded.");
         }
     }
 
@@ -279,7 +279,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private void putOff(Incoming incoming) {
         if (incoming.delivery().isEmpty()) {
             dispatch.refuse(
-                    incoming, new Refusal("I did nothing.", "I am going down.", "Say it again when I am back."));
+                    incoming, new Refusal("I did nothing.", "I am shutting down.", "Say it again when I am back."));
         }
     }
 }

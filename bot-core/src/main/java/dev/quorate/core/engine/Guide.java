@@ -120,7 +120,7 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, Ask
 
     private static String approving(Incoming incoming, Progress run) {
         return isAsker(incoming, run)
-                ? "Your plan " + run.digest().brief() + " " + run.request().needs() + "."
+                ? "Your plan " + run.digest().brief() + " " + run.request().needs(run.votes()) + "."
                 : say(Ruling.approval(run.request(), run.votes()), run);
     }
 

@@ -63,10 +63,10 @@ final class MessageFilter {
         return new Notice.Refused(
                 new Refusal(
                         "I did nothing.",
-                        "Between the two of us I only answer questions: what is asked for, decided and ordered has"
-                                + " to be seen by others.",
+                        "In direct messages I only answer questions. Requests, votes and orders must be visible to"
+                                + " others.",
                         known.isEmpty()
-                                ? "Go to the cluster's room; no cluster has one in this chat."
+                                ? "No cluster has a room in this chat. Use the chat that has one."
                                 : "Go to the cluster's room: " + known + "."),
                 Notice.Audience.ASKER);
     }

@@ -108,7 +108,7 @@ final class Notifier {
             return chat.unread(run.run());
         } catch (RuntimeException e) {
             LOG.error("{} cannot say whether the plan of {} can be read", chat.chat(), run.run(), e);
-            return Optional.of("it cannot be found out whether it is still there");
+            return Optional.of("I cannot check whether it is still there");
         }
     }
 

@@ -133,7 +133,7 @@ final class Orders {
     }
 
     private static Refusal nothingIn(RunQueue queue) {
-        return no("No run is under way in " + queue.name() + ".", "Ask `status` for what is open.");
+        return no("No run is under way in " + queue.name() + ".", "Ask `status` to see the open plans.");
     }
 
     /// Finds the cluster that an order is for. A named plan selects only the cluster that it holds: a button on an old
@@ -149,7 +149,7 @@ final class Orders {
                         held.isEmpty()
                                 ? no(
                                         "No run of plan " + UnknownPlans.shown(plan) + " is under way here.",
-                                        "Ask `status` for what is open.")
+                                        "Ask `status` to see the open plans.")
                                 : UnknownPlans.refusal("I did nothing.", plan, held.size())))
                 .orElseGet(() -> rooms.find(incoming, control.cluster()));
     }
@@ -169,7 +169,7 @@ final class Orders {
                 && !person.name().equals(run.request().asker())) {
             return Optional.of(no(
                     person.name() + " neither asked for this run nor may approve it.",
-                    "Ask somebody of " + String.join(", ", run.request().rule().from()) + "."));
+                    "Ask somebody in " + String.join(", ", run.request().rule().from()) + "."));
         }
         // Remember even a stop that comes too late to stop anything: it is still the latest order.
         if (order == ParsedCommand.Order.STOP) {
@@ -188,7 +188,7 @@ final class Orders {
         return fits
                 ? Optional.empty()
                 : Optional.of(no(
-                        "The run is " + run.state().word() + ", which `" + word(order) + "` does not fit.",
+                        "The run is " + run.state().word() + ", so `" + word(order) + "` does not apply.",
                         run.choices().isEmpty()
                                 ? run.state() == RunState.RUNNING ? "Say `stop` first." : "Ask `status`."
                                 : "Say `" + String.join("` or `", run.choices()) + "`."));
@@ -205,7 +205,9 @@ final class Orders {
     /// Refuses an order that a later stop overtook during a slow account lookup. The run must stay stopped.
     private Optional<Refusal> overtaken(Progress run, ParsedCommand.Order order, long number) {
         return order != ParsedCommand.Order.STOP && stops.getOrDefault(run.run(), number) > number
-                ? Optional.of(no("`stop` was said meanwhile.", "Say `" + word(order) + "` again if you still mean it."))
+                ? Optional.of(no(
+                        "Somebody said `stop` in the meantime.",
+                        "Say `" + word(order) + "` again if you still mean it."))
                 : Optional.empty();
     }
 

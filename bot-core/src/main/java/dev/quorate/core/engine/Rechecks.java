@@ -32,7 +32,7 @@ final class Rechecks {
     void recheck(Incoming incoming, String plan) throws InterruptedException {
         var here = ledger.named(plan, rooms.clusters(incoming));
         if (here.size() != 1) {
-            notifier.refuse(incoming, UnknownPlans.refusal("I did not look again.", plan, here.size()));
+            notifier.refuse(incoming, UnknownPlans.refusal("I did not recheck anything.", plan, here.size()));
             return;
         }
         var run = here.getFirst();

@@ -60,8 +60,8 @@ final class Recovery {
             needsPerson(
                     ledger.append(found.run(), foundAgain(found, AWAY)),
                     "The plan was approved until " + Utc.day(found.request().expires())
-                            + ", and nothing had been changed by then. It goes on when somebody other than "
-                            + found.request().asker() + " says so.",
+                            + ", and nothing had been changed by then. To continue, somebody other than "
+                            + found.request().asker() + " must agree.",
                     List.of("retry", "abort"));
             return Optional.empty();
         }
@@ -101,7 +101,7 @@ final class Recovery {
                 found.run(),
                 new RunEvent.Closed(
                         RunState.FAILED,
-                        "The votes in my record do not permit it; everything is left as it is. "
+                        "The votes in my record do not permit this run. I leave everything as it is. "
                                 + HaltedRunText.of(found)));
         return Optional.empty();
     }
@@ -115,9 +115,9 @@ final class Recovery {
                     waiting.run(),
                     new RunEvent.Closed(
                             RunState.VOID,
-                            "The rule for " + risk.word()
-                                    + " plans is not that of its card any more: my configuration was changed while it"
-                                    + " waited. Nothing was changed. Ask again for a plan under the current rule."));
+                            "The approval rule for " + risk.word()
+                                    + " plans changed while this plan waited. Nothing was changed. Ask again for a"
+                                    + " plan under the current rule."));
         } else {
             votes.review(waiting);
         }

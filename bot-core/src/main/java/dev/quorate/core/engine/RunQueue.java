@@ -101,7 +101,7 @@ final class RunQueue {
                 .map(why -> new Refusal(
                         "I did not start anything in " + name() + ".",
                         why + ".",
-                        "Make room there, then ask again; `preview` and questions are answered meanwhile.")));
+                        "Free space there, then ask again. `preview` and questions still work.")));
     }
 
     /// Returns a text, without a final period, if the disk is nearly full or its free space is unknown.
@@ -125,8 +125,8 @@ final class RunQueue {
                 "Run " + progress.run() + " (plan "
                         + progress.digest() + ", "
                         + progress.state().word()
-                        + ") holds the cluster; there is one run at a time.",
-                "Ask `status`; `stop` and `abort` end it."));
+                        + ") holds the cluster. I allow one run at a time.",
+                "Wait for it, or end it with `stop` and then `abort`. Ask `status` to see how far it is."));
     }
 
     /// Records why the run continues, and executes it if that is enough. Returns its progress at that point.

@@ -77,14 +77,13 @@ final class Runner {
             ledger.reportFailure(
                     run,
                     "Run " + run
-                            + " is halted: its record cannot be written, and nothing runs that is not on record. "
+                            + " is halted, because its record cannot be written. I run nothing that is not on record. "
                             + e.getMessage()
-                            + ". When that is fixed, the bot that leads looks where it stood and goes on, within a"
-                            + " minute.");
+                            + ". Once that is fixed, the run continues within a minute.");
         } catch (RuntimeException e) {
             LOG.error("run {} met a bug", run, e);
             var _ = halts.needsPerson(
-                    "Something in me broke (" + e.getClass().getSimpleName() + "); nothing more is done.");
+                    "I hit an internal error (" + e.getClass().getSimpleName() + "), and stopped the run.");
         }
     }
 

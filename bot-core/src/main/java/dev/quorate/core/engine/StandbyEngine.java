@@ -60,8 +60,8 @@ public final class StandbyEngine implements MessageHandler {
         if (keep(incoming)) {
             chat.tell(
                     new Place(incoming.place().room(), "announcement"),
-                    new Notice.Answered("No bot leads at the moment. The next one hears this `"
-                            + Escaped.line(incoming.text()) + "` before any run goes on."));
+                    new Notice.Answered("No bot is active right now. The next one handles this `"
+                            + Escaped.line(incoming.text()) + "` before any run continues."));
         }
     }
 
@@ -79,8 +79,8 @@ public final class StandbyEngine implements MessageHandler {
                     incoming.place(),
                     new Notice.Broken(
                             "",
-                            "I could not hand this to the bot that leads: " + e.getMessage()
-                                    + ". Look at `status` before you say it again; it may be there all the same."));
+                            "I could not pass this to the active bot: " + e.getMessage()
+                                    + ". It may have arrived anyway, so ask `status` before you say it again."));
             return false;
         }
     }
@@ -88,8 +88,8 @@ public final class StandbyEngine implements MessageHandler {
     private static Refusal nobodyLeads() {
         return new Refusal(
                 "I did nothing, and kept nothing of it.",
-                "This bot stands by, and it sees no bot that leads.",
-                "Say it again in half a minute: one of the bots leads by then, unless the store is away.");
+                "This bot is on standby, and no other bot is active.",
+                "Say it again in 30 seconds. By then one bot is active, unless the database is down.");
     }
 
     private void refuse(Incoming incoming, Refusal refusal) {

@@ -102,7 +102,7 @@ record StepAttempt(Plan plan, Mark mark) {
         return seen.health() instanceof ClusterHealth.Clear health
                 ? Guard.objection(Calls.change(action(), health), health.disarmed(Alarm.Kind.NOSPACE), ours(health))
                         .map(objection -> withoutStop(objection.why()))
-                : Optional.of("the cluster cannot be seen clearly now");
+                : Optional.of("I cannot see the cluster clearly right now");
     }
 
     private static String withoutStop(String sentence) {

@@ -90,7 +90,7 @@ final class StepRunner implements AutoCloseable {
             return isHeldBack() || halts.drifted(progress, seen, strange);
         }
         if (attempt.isNothing()) {
-            return verified(mark, "nothing to take back", seen, true);
+            return verified(mark, "nothing to undo", seen, true);
         }
         if (attempt.proof(seen) instanceof Verdict.Holds(var words)) {
             return verified(mark, words, seen, attempt.step().changes());
@@ -252,7 +252,7 @@ final class StepRunner implements AutoCloseable {
                         return true;
                     }
                     if (!comeback.lasts(progress, seen) && !wait.more()) {
-                        return halts.needsPerson("Nobody can tell whether " + mark + " happened: " + why + ".");
+                        return halts.needsPerson("I cannot tell whether " + mark + " happened: " + why + ".");
                     }
                 }
             }
@@ -267,8 +267,8 @@ final class StepRunner implements AutoCloseable {
         if (progress.misses() + 1 < TRIES) {
             return go(new RunEvent.NotDone(mark, why));
         }
-        var answered = progress.phase() == Progress.Phase.UNKNOWN ? "; at last: " + progress.last() : "";
-        return go(new RunEvent.Failed(mark, "it did not happen, " + TRIES + " times: " + why + answered, false));
+        var answered = progress.phase() == Progress.Phase.UNKNOWN ? "; last answer: " + progress.last() : "";
+        return go(new RunEvent.Failed(mark, "it had no effect in " + TRIES + " tries: " + why + answered, false));
     }
 
     private void tell(Mark mark, String how) {

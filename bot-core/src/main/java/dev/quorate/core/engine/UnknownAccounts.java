@@ -21,13 +21,13 @@ final class UnknownAccounts {
         if (account.by().isPresent()) {
             return new Refusal(
                     what,
-                    "Nobody speaks for " + account.id()
-                            + " here: `allow-as` is off, or nobody under `people` is called that.",
+                    "You cannot speak as " + account.id()
+                            + " here: `allow-as` is off, or that name is not under `people`.",
                     "Have them say it themselves.");
         }
         return new Refusal(
                 what,
-                "I do not know who " + account + " is, and an unknown account decides nothing.",
+                "I do not know who " + account + " is.",
                 "Have `" + account.chat() + ": " + account.id()
                         + "` added to a person under `people` in my configuration.");
     }

@@ -14,7 +14,7 @@ final class UnknownPlans {
                 ? new Refusal(
                         what,
                         "No open plan in this room begins with " + shown(digest) + ".",
-                        "Ask `status` for what is open.")
+                        "Ask `status` to see the open plans.")
                 : new Refusal(what, "Several plans begin with " + digest + ".", "Type more of it.");
     }
 

@@ -156,8 +156,7 @@ final class Votes {
         var request = progress.request();
         return clock.now().isBefore(request.posted())
                 ? "It was posted at " + Utc.day(request.posted())
-                        + ", which is later than now by my clock: that was set back, and"
-                        + " the plan does not wait any longer"
+                        + ", which is in the future. My clock was set back, so the plan has expired"
                 : (progress.votes().isEmpty() ? "Nobody decided" : "Not enough people approved") + " until "
                         + Utc.day(request.expires());
     }
@@ -357,7 +356,7 @@ final class Votes {
                             progress.digest().brief(),
                             vote.person(),
                             true,
-                            "Your vote on " + progress.digest() + " counts.",
+                            "The vote of " + vote.person() + " on " + progress.digest() + " counts.",
                             Notice.Audience.ASKER));
         }
     }

@@ -92,7 +92,7 @@ public final class BriefText {
             case WAITING ->
                 "`recheck " + plan + "`; then `" + Ruling.approval(run.request(), run.votes()) + "` or `deny " + plan
                         + " because ...` ("
-                        + run.request().needs() + ", expires "
+                        + run.request().needs(run.votes()) + ", expires "
                         + Utc.clock(run.request().expires()) + ")";
             case RUNNING -> "nothing; `stop " + plan + "` stops it before its next step";
             case PAUSED -> "nothing; it continues by itself when I am back";

@@ -260,7 +260,7 @@ public final class EventNotices {
         return now.digest().brief() + "  " + now.run() + "  " + now.word() + "  " + plan.title()
                 + "  asked by " + now.request().asker()
                 + (now.state() == RunState.WAITING
-                        ? ", " + now.request().needs() + ", expires "
+                        ? ", " + now.request().needs(now.votes()) + ", expires "
                                 + Utc.clock(now.request().expires())
                         : ", " + where(now) + " of " + now.steps()
                                 + (now.last().isEmpty() ? "" : ": " + now.lastInOneLine()));

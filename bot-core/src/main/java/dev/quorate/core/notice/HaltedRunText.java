@@ -200,7 +200,7 @@ public final class HaltedRunText {
     /// Returns what a restarted bot reports about a run that it finds open.
     public static String found(Progress progress) {
         return switch (progress.state()) {
-            case WAITING -> "The plan still waits. It " + progress.request().needs() + ".";
+            case WAITING -> "The plan still waits. It " + progress.request().needs(progress.votes()) + ".";
             case NEEDS_PERSON, STOPPED ->
                 Sentences.lines("The run is still halted: " + progress.last(), EventNotices.offer(progress.choices()));
             case RUNNING, PAUSED, DONE, FAILED, DENIED, EXPIRED, VOID ->

@@ -35,8 +35,8 @@ public record UpgradeLook(Watched cluster, Clock clock) {
                 .toList();
         var bytes = read.stream().mapToLong(view -> view.status().dbBytes()).sum();
         if (bytes > MUCH) {
-            waitNotice.accept("I read the members out of " + read.size() + " databases with " + (bytes >> 20)
-                    + " MiB together; that may take minutes.");
+            waitNotice.accept("I am reading the member lists from " + read.size() + " databases (" + (bytes >> 20)
+                    + " MiB). That may take minutes.");
         }
         return new Seen(seen, new UpgradeCheck(seen, to, stored(read)).answer());
     }

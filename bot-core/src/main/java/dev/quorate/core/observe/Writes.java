@@ -39,6 +39,6 @@ record Writes(EtcdPort etcd) {
                 answered.endpoint(),
                 answered.evidence(),
                 answered.status(),
-                new EndpointView.NotCurrent("it takes no write yet: " + why));
+                new EndpointView.NotCurrent("it accepts no writes yet: " + why));
     }
 }

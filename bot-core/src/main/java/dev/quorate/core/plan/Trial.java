@@ -83,7 +83,7 @@ public final class Trial {
                         "etcd does not let me change its members: " + why + ".",
                         "Give my user or my certificate etcd's role `root`, or correct `auth` in my configuration.")));
         damaged.ifPresent(snapshot -> obstacles.add(new Readiness.Obstacle(
-                "The snapshot " + snapshot.path() + " is damaged: it does not fit its checksum.",
+                "The snapshot " + snapshot.path() + " is damaged: it does not match its checksum.",
                 "Put a good copy of that file back, or name an older snapshot.")));
         ofSteps()
                 .distinct()

@@ -102,7 +102,7 @@ record SimulatedCalls(SimulatedWorld world, Member via, Duration deadline) {
             return new Outcome.Refused("etcd refuses writes while an alarm is raised");
         }
         return world.raft.quorum(world::answers).holds()
-                ? new Outcome.Done(List.of("a write came through"))
+                ? new Outcome.Done(List.of("a test write succeeded"))
                 : new Outcome.Unknown(InjectedFailures.noAnswer(deadline));
     }
 

@@ -25,8 +25,8 @@ record StoredCheck(ClusterHealth.Clear now, Release to, Map<MemberId, StoredMemb
         for (var member : UpgradeCheck.toRead(now, to)) {
             switch (stored.getOrDefault(member.id(), new StoredMembers.Unread("nobody read it"))) {
                 case StoredMembers.Unread(var why) ->
-                    steps.add("See that I can read the database of " + member.where() + " (" + why
-                            + "): it may have members that " + to.line() + " would fall over.");
+                    steps.add("Let me read the database of " + member.where() + " (" + why
+                            + "): it may have members that " + to.line() + " cannot start with.");
                 case StoredMembers.Listed(var records) ->
                     records.forEach(one -> now.member(one.id())
                             .ifPresentOrElse(
@@ -51,7 +51,7 @@ record StoredCheck(ClusterHealth.Clear now, Release to, Map<MemberId, StoredMemb
                     + marked.stream().map(Member::where).collect(Collectors.joining(", "))
                     + (marked.size() > 1 ? ", one after the other" : "") + ": databases still have "
                     + (marked.size() > 1 ? "them as learners" : "it as a learner") + ", and " + to.line()
-                    + " goes by that.");
+                    + " trusts the database.");
         }
         staleMembers.forEach((member, who) -> {
             if (!restarting.contains(member)) {

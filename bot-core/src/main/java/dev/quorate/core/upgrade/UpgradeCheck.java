@@ -48,7 +48,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         return switch (seen.health()) {
             case ClusterHealth.Blind(var reasons) ->
                 no(
-                        "What I see contradicts itself or is hidden from me: " + String.join(" ", reasons),
+                        "My view of the cluster contradicts itself or is blocked: " + String.join(" ", reasons),
                         "`health` shows what I see. Make the endpoints agree, then ask again.");
             case ClusterHealth.NoQuorum _ ->
                 no("No endpoint can read from a quorum.", "`health` says how to get it back. Then ask again.");
@@ -86,13 +86,13 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
         if (from.generation() == Generation.V2) {
             return Optional.of(refused(
                     to,
-                    "It runs etcd " + from + ", and what clients of its v2 API wrote does not come along by itself.",
+                    "It runs etcd " + from + ", and an upgrade does not migrate data written through the v2 API.",
                     "Follow etcd's own guide from 2.3 to 3.0, and ask again when every member runs 3.4 or newer."));
         }
         if (to.major() < from.major() || (to.major() == from.major() && to.minor() < from.minor())) {
             return Optional.of(refused(
                     to,
-                    "It runs etcd " + from + ", so that would be a way back.",
+                    "It runs etcd " + from + ", so that would be a downgrade.",
                     "etcd goes back by one minor version, from 3.6 on and with `etcdctl downgrade`; I do not"
                             + " check that."));
         }
@@ -141,7 +141,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .filter(member -> !now.healthy(member))
                 .map(member ->
                         "Bring back " + member.where() + ", which is down; `health` says why. An upgrade stops each"
-                                + " member for a moment, and no second one may be away then.")
+                                + " member for a moment, so all others must be up.")
                 .toList();
     }
 
@@ -150,7 +150,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                 .map(Alarm::kind)
                 .distinct()
                 .map(kind -> switch (kind) {
-                    case NOSPACE -> "Make room in the database, which is full (alarm NOSPACE): `health` says how.";
+                    case NOSPACE -> "Free space in the database, which is full (alarm NOSPACE): `health` says how.";
                     case CORRUPT -> "Find out whose data is right (alarm CORRUPT): `health` says how.";
                     case UNKNOWN -> "Find out what the alarm means that I do not know: `etcdctl alarm list` names it.";
                 })
@@ -159,8 +159,8 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
 
     private static List<String> learners(ClusterHealth.Clear now) {
         return now.learners().stream()
-                .map(member -> "Give the learner " + member.where() + " a vote, or remove it: `promote member "
-                        + member.where() + "` or `remove member " + member.id() + "`.")
+                .map(member -> "Promote or remove the learner " + member.where() + ": `promote member " + member.where()
+                        + "` or `remove member " + member.id() + "`.")
                 .toList();
     }
 
@@ -237,7 +237,7 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
                         .map(version -> " (" + version + " or later has none of the faults I know)")
                         .orElse("");
         next.add("Install " + to.exactly().map(Version::toString).orElse(newest)
-                + " on one member after the other, the leader last; go on to the next when `health` calls all"
+                + " on one member at a time, the leader last; go on to the next when `health` calls all"
                 + " healthy.");
         if (now.quorum().failureTolerance() == 0) {
             next.add("Clients wait while a member restarts: " + now.quorum().voters()

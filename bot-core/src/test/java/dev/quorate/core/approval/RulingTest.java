@@ -88,10 +88,9 @@ class RulingTest {
     void whoever_asked_never_approves_from_whatever_account(String account) {
         var request = one();
         assertThat(objection(request, yes(request, ALICE, account, SOON), ALICE))
-                .isEqualTo(
-                        "The vote does not count. alice asked for this plan; whoever asks never approves. Get somebody"
-                                + " else of etcd-oncall to say `approve "
-                                + request.plan().digest() + "`.");
+                .isEqualTo("The vote does not count. alice asked for this plan, and nobody can approve their own plan."
+                        + " Get somebody else in etcd-oncall to say `approve "
+                        + request.plan().digest() + "`.");
     }
 
     @Test

@@ -106,8 +106,8 @@ class ClusterHealthTest {
                 .state()
                 .health();
         assertThat(health)
-                .isEqualTo(
-                        new ClusterHealth.Blind(List.of("http://10.0.1.3:2379 lets nobody look: permission denied.")));
+                .isEqualTo(new ClusterHealth.Blind(
+                        List.of("http://10.0.1.3:2379 refuses my requests: permission denied.")));
     }
 
     @Test
@@ -209,7 +209,7 @@ class ClusterHealthTest {
                 List.of(new Url("http", "10.9.9.9", 2379)),
                 false);
         var clear = Scene.of(3).member(7, wanderer).silent(7).clear();
-        assertThat(why(clear, 7)).isEqualTo("no configured endpoint is at its address, so nobody asked it");
+        assertThat(why(clear, 7)).isEqualTo("no configured endpoint is at its address, so I did not ask it");
         assertThat(clear.quorum()).hasToString("4/3/3");
     }
 

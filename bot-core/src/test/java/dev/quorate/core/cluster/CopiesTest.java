@@ -51,9 +51,8 @@ class CopiesTest {
     void an_empty_cluster_in_which_clients_wrote_on_is_another_one() {
         var copies = copies(cluster(700).host(1, host -> host.holds(298, 40, Shared.NO)));
         assertThat(copies.words(DOWN))
-                .isEqualTo(
-                        "the healthy two hold revision 700, 10.0.1.1 has revision 298 (last written 01:32 UTC), and the"
-                                + " cluster has another change at that revision");
+                .isEqualTo("the healthy two hold revision 700, 10.0.1.1 has revision 298 (last written 01:32 UTC), and"
+                        + " the cluster has a different write at that revision");
     }
 
     @Test

@@ -26,8 +26,9 @@ class DataComparisonTest {
                 .isInstanceOfSatisfying(DataComparison.Different.class, different -> {
                     assertThat(different.odd()).extracting(Member::where).containsExactly("10.0.1.2");
                     assertThat(different.words())
-                            .isEqualTo("10.0.1.2 holds other data than the majority: 10.0.1.1, 10.0.1.3 at revision 41"
-                                    + " with hash 1c2d3e4f; 10.0.1.2 at revision 41 with hash 0badf00d");
+                            .isEqualTo(
+                                    "10.0.1.2 holds different data from the majority: 10.0.1.1, 10.0.1.3 at revision 41"
+                                            + " with hash 1c2d3e4f; 10.0.1.2 at revision 41 with hash 0badf00d");
                     assertThat(different.instead()).startsWith("Ask `replace member 10.0.1.2`");
                 });
     }
@@ -60,8 +61,8 @@ class DataComparisonTest {
                 .isInstanceOfSatisfying(DataComparison.Different.class, different -> {
                     assertThat(different.odd()).extracting(Member::where).containsExactly("10.0.1.1");
                     assertThat(different.words())
-                            .isEqualTo("10.0.1.1 holds other data than the majority: 10.0.1.2, 10.0.1.3 at revision 41;"
-                                    + " 10.0.1.1 at revision 42; 10.0.1.1 has more");
+                            .isEqualTo("10.0.1.1 holds different data from the majority: 10.0.1.2, 10.0.1.3 at revision"
+                                    + " 41; 10.0.1.1 at revision 42; 10.0.1.1 has more");
                     assertThat(different.instead())
                             .startsWith("First save what only 10.0.1.1 has")
                             .contains("stop etcd there and ask `recover cluster from 10.0.1.1`");
@@ -109,12 +110,12 @@ class DataComparisonTest {
 
     @Test
     void where_there_are_no_hashes_the_words_say_so() {
-        assertThat(compared(Scene.of(3), hashes(RIGHT, new DataHash.Unable("its etcd has no hash of its keys"), RIGHT)))
+        assertThat(compared(Scene.of(3), hashes(RIGHT, new DataHash.Unable("its etcd cannot hash its keys"), RIGHT)))
                 .isInstanceOfSatisfying(
                         DataComparison.Equal.class,
                         equal -> assertThat(equal.words())
                                 .isEqualTo("3 voters have the same revision, 41; their hashes were not compared:"
-                                        + " 10.0.1.2: its etcd has no hash of its keys"));
+                                        + " 10.0.1.2: its etcd cannot hash its keys"));
     }
 
     private static DataComparison compared(Scene scene, Map<MemberId, DataHash> hashes) {

@@ -266,8 +266,8 @@ class GuardTest {
         assertThat(instead(add, Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE)))
                 .contains("etcdctl alarm disarm");
         assertThat(instead(add, Scene.of(3).alarm(Scene.id(1), Alarm.Kind.CORRUPT)))
-                .startsWith("No majority of the voters is seen to hold the same data");
-        assertThat(instead(removal, Scene.of(3).silent(2))).startsWith("Fix that first");
+                .startsWith("I see no majority with the same data");
+        assertThat(instead(removal, Scene.of(3).silent(2))).startsWith("fix that first");
     }
 
     @Test

@@ -92,9 +92,8 @@ final class ApproversTest {
     void whom_the_chat_fails_to_look_up_carries_nothing() {
         slack.fails = true;
         assertThat(objection(run(SLACK, yes("slack:U1"))))
-                .contains(
-                        "The approval of bob does not count any more: slack:U1 cannot be looked up, and whoever cannot"
-                                + " be looked up decides nothing.");
+                .contains("The approval of bob does not count any more: slack:U1 cannot be looked up, so I cannot tell"
+                        + " who that is.");
         assertThat(approverCheck().refusalFor(BOB, SLACK)).map(Refusal::what).contains("The vote does not count.");
     }
 

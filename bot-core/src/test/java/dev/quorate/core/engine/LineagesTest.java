@@ -84,6 +84,6 @@ final class LineagesTest {
         assertThat(AnotherCluster.refusal(withLog.state().with(lineage))).isEmpty();
         assertThat(AnotherCluster.refusal(Scene.of(3).state().with(lineage)))
                 .map(Refusal::why)
-                .contains("Its endpoints answer as cluster " + FIRST + ", and I know it as c.");
+                .contains("Its endpoints answer as cluster " + FIRST + ", but I expect c.");
     }
 }

@@ -56,7 +56,7 @@ final class StandbyEngineTest {
         assertThat(chat.told()).singleElement().satisfies(told -> {
             assertThat(told.place()).isEqualTo(new Place("console:ops", "t1"));
             assertThat(told.notice()).isInstanceOf(Notice.Refused.class);
-            assertThat(told.notice().text()).contains("kept nothing of it", "it sees no bot that leads");
+            assertThat(told.notice().text()).contains("kept nothing of it", "no other bot is active");
         });
     }
 
@@ -70,7 +70,8 @@ final class StandbyEngineTest {
         assertThat(chat.told()).singleElement().satisfies(told -> {
             assertThat(told.place()).isEqualTo(new Place("console:ops", "announcement"));
             assertThat(told.notice().text())
-                    .isEqualTo("No bot leads at the moment. The next one hears this `stop` before any run goes on.");
+                    .isEqualTo(
+                            "No bot is active right now. The next one handles this `stop` before any run continues.");
         });
     }
 
@@ -82,8 +83,9 @@ final class StandbyEngineTest {
                 .satisfies(told -> assertThat(told.notice())
                         .isEqualTo(new Notice.Broken(
                                 "",
-                                "I could not hand this to the bot that leads: the store is away. Look at `status`"
-                                        + " before you say it again; it may be there all the same.")));
+                                "I could not pass this to the active bot: the store is away. It may"
+                                        + " have arrived anyway, so ask `status` before you say it"
+                                        + " again.")));
     }
 
     @Test

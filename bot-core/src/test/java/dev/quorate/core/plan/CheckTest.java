@@ -299,9 +299,9 @@ class CheckTest {
                 row(
                         "alone and reading only",
                         new DataCheck.WritesAlone(Scene.id(1)),
-                        Scene.of(1).reading(1, new EndpointView.NotCurrent("it takes no write yet")),
+                        Scene.of(1).reading(1, new EndpointView.NotCurrent("it accepts no writes yet")),
                         "not",
-                        "it takes no write yet"),
+                        "it accepts no writes yet"),
                 row(
                         "another one lags",
                         new DataCheck.NotOverruled(Scene.address(2), List.of(Scene.address(1))),

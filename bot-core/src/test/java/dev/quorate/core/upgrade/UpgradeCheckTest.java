@@ -59,8 +59,7 @@ final class UpgradeCheckTest {
             prod-eu is ready for etcd 3.6: 3 members run 3.5.36, all healthy, no alarm, no learner, and their \
             databases name the same members, observed 02:11:40 UTC
               Save a snapshot first: there is no plain way back once all members run 3.6.
-              Install the newest 3.6 (3.6.17 or later has none of the faults I know) on one member after \
-            the other, the leader last; go on to the next when `health` calls all healthy.\
+              Install the newest 3.6 (3.6.17 or later has none of the faults I know) on one member at a time, the leader last; go on to the next when `health` calls all healthy.\
             """);
     }
 
@@ -69,7 +68,7 @@ final class UpgradeCheckTest {
         assertThat(answer(running("3.5.16", "3.5.16"), "3.5.36")).isEqualTo("""
             prod-eu is ready for etcd 3.5.36: 2 members run 3.5.16, all healthy, no alarm, no learner, observed \
             02:11:40 UTC
-              Install 3.5.36 on one member after the other, the leader last; go on to the next when `health` \
+              Install 3.5.36 on one member at a time, the leader last; go on to the next when `health` \
             calls all healthy.
               Clients wait while a member restarts: 2 voters have nobody to spare.\
             """);
@@ -83,7 +82,7 @@ final class UpgradeCheckTest {
              1 Install the newest 3.5, 3.5.26 or later, on every member (now 3.5.16), one after the other and \
             the leader last; go on to the next when `health` calls all healthy. 3.6 may not come up after \
             3.5.16 (etcd-io/etcd#19557, etcd-io/etcd#20995).
-             2 Then restart etcd on 10.0.1.3: databases still have it as a learner, and 3.6 goes by that.
+             2 Then restart etcd on 10.0.1.3: databases still have it as a learner, and 3.6 trusts the database.
              3 Ask `check upgrade 3.6` again.\
             """);
     }
@@ -93,7 +92,7 @@ final class UpgradeCheckTest {
         databases(3, 2, 3);
         assertThat(answer(running("3.5.36", "3.5.36", "3.5.36"), "3.6"))
                 .contains(" 1 Restart etcd on 10.0.1.2, 10.0.1.3, one after the other: databases still have them as"
-                        + " learners, and 3.6 goes by that.\n 2 Ask `check upgrade 3.6` again.");
+                        + " learners, and 3.6 trusts the database.\n 2 Ask `check upgrade 3.6` again.");
     }
 
     @Test
@@ -118,7 +117,7 @@ final class UpgradeCheckTest {
         stored.put(Scene.id(2), new StoredMembers.Unread("no answer within 20 s"));
         assertThat(answer(running("3.5.36", "3.5.36", "3.5.36"), "3.6"))
                 .contains("not ready")
-                .contains(" 1 See that I can read the database of 10.0.1.2 (no answer within 20 s)");
+                .contains(" 1 Let me read the database of 10.0.1.2 (no answer within 20 s)");
     }
 
     @Test
@@ -135,8 +134,8 @@ final class UpgradeCheckTest {
                         .map(line -> line.substring(0, 20)))
                 .containsExactly(
                         " 1 Bring back 10.0.1",
-                        " 2 Make room in the ",
-                        " 3 Give the learner ",
+                        " 2 Free space in the",
+                        " 3 Promote or remove",
                         " 4 Install the newes",
                         " 5 Ask `check upgrad");
     }

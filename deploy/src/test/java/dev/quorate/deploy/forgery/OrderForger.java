@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// that a chat offers. Tracks the responses that each user must get.
 final class OrderForger {
     static final String NOT_THERE = "This button is not on the current card of a plan.";
-    static final String ALONE = "Between the two of us I only answer questions";
+    static final String ALONE = "In direct messages I only answer questions";
 
     private final ChatInput input;
     private final Rooms rooms;
@@ -96,7 +96,7 @@ final class OrderForger {
             var verb = random.any(List.of(Verb.STOP, Verb.RESUME, Verb.RETRY, Verb.ABORT).stream()
                     .filter(one -> !fitting(state).contains(one))
                     .toList());
-            owe(verb, plan, carol, "The run is " + state.word() + ", which `" + verb.word() + "` does not fit.");
+            owe(verb, plan, carol, "The run is " + state.word() + ", so `" + verb.word() + "` does not apply.");
             says(carol, verb, plan, random.below(input.ways()));
         }
     }

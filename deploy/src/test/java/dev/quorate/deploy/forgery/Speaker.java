@@ -20,9 +20,7 @@ public interface Speaker {
     Optional<String> refusalFor(String channel);
 
     default Optional<String> unknown() {
-        return person().isEmpty()
-                ? Optional.of("I do not know who " + account() + " is, and an unknown account decides nothing.")
-                : Optional.empty();
+        return person().isEmpty() ? Optional.of("I do not know who " + account() + " is.") : Optional.empty();
     }
 
     /// Returns why this account cannot decide anything about the plan.
@@ -34,7 +32,7 @@ public interface Speaker {
     default Optional<String> objection(OpenPlan plan) {
         return doubtful(plan).or(() -> {
             if (person().equals(plan.asker())) {
-                return Optional.of(person() + " asked for this plan; whoever asks never approves.");
+                return Optional.of(person() + " asked for this plan, and nobody can approve their own plan.");
             }
             return mayApprove() ? Optional.empty() : Optional.of(person() + " is not in etcd-oncall.");
         });

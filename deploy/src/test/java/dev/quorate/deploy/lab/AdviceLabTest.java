@@ -182,7 +182,7 @@ final class AdviceLabTest {
         losesDisk(2);
         try (var bot = LabBot.ofTheLab()) {
             awaits(bot, "2 healthy");
-            assertThat(follows(bot, "replace member 10.0.1.2")).contains("it has all data and no vote");
+            assertThat(follows(bot, "replace member 10.0.1.2")).contains("it has caught up, but was never promoted");
             awaits(bot, "4 voters, 4 healthy");
         }
     }

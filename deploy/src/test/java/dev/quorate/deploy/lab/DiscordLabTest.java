@@ -54,7 +54,7 @@ final class DiscordLabTest {
                 asksOn(discord);
                 var card = cardOn(discord);
                 approvesOn(discord, ALICE, card);
-                Await.holds("the refusal", SOON, () -> discord.transcript(OPS).contains("whoever asks never approves"));
+                Await.holds("the refusal", SOON, () -> discord.transcript(OPS).contains("approve their own plan"));
                 approvesOn(discord, BOB, card);
                 Await.holds("the vote", SOON, () -> discord.transcript(OPS).contains("approved by bob"));
                 discord.cutSockets();
@@ -84,7 +84,7 @@ final class DiscordLabTest {
                 Await.holds(
                         "one person with two accounts is one person",
                         SOON,
-                        () -> slack.transcript(CHANNEL, there).contains("whoever asks never approves"));
+                        () -> slack.transcript(CHANNEL, there).contains("approve their own plan"));
                 approvesOn(discord, BOB, here);
                 isToldToItsEnd(discord, here);
                 isToldToItsEnd(slack, there);
@@ -115,7 +115,7 @@ final class DiscordLabTest {
                 Await.holds(
                         "one person with two accounts is one person",
                         SOON,
-                        () -> discord.transcript(OPS).contains("whoever asks never approves"));
+                        () -> discord.transcript(OPS).contains("approve their own plan"));
                 slack.person(BOB_IN_SLACK).clicks(CHANNEL, there, "approve");
                 isToldToItsEnd(slack, there);
                 isToldToItsEnd(discord, here);

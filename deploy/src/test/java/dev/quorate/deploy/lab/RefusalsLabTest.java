@@ -150,7 +150,7 @@ final class RefusalsLabTest {
 
     private static void refusesForItsHost(LabBot bot) throws InterruptedException {
         Lab.awaitSurvivors();
-        refuses(bot, ASK, "Its host cannot be worked on");
+        refuses(bot, ASK, "I cannot work on its host");
     }
 
     private void refusesWithKnownHosts(String known, String clue) throws InterruptedException, IOException {

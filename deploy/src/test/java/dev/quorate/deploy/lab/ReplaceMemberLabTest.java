@@ -40,7 +40,7 @@ final class ReplaceMemberLabTest {
             var plan = bot.asked();
             var own = bot.says("alice", "approve " + plan);
             assertThat(own.code()).as("%s", own).isEqualTo(1);
-            assertThat(own.only("refusal").path("text").asText()).contains("whoever asks never approves");
+            assertThat(own.only("refusal").path("text").asText()).contains("approve their own plan");
             var ended = bot.says("bob", "approve " + plan);
             assertThat(ended.code()).as("%s", ended).isZero();
             recordHasEveryStep(bot, plan);

@@ -40,7 +40,7 @@ final class SlackLabTest {
     private static void replaces(SlackRoom room) throws InterruptedException {
         var card = room.asks(SlackRoom.ALICE, "replace member 10.0.1.2 because its disk is gone");
         room.clicks(SlackRoom.ALICE, card, "approve");
-        room.isTold(SlackRoom.ALICE, "whoever asks never approves");
+        room.isTold(SlackRoom.ALICE, "approve their own plan");
         room.clicks(SlackRoom.CAROL, card, "approve");
         room.isTold(SlackRoom.CAROL, "guest");
         room.clicks(SlackRoom.BOB, card, "approve");

@@ -103,8 +103,8 @@ final class SshdLabTest {
                 .isInstanceOfSatisfying(
                         Unreached.class,
                         unreached -> assertThat(unreached.why())
-                                .isEqualTo("its sshd turns our address away for a while, since logins from here have"
-                                        + " failed (PerSourcePenalties)"));
+                                .isEqualTo("its sshd blocks our address for a while, after failed logins"
+                                        + " (PerSourcePenalties)"));
         try (var hosts = hosts(rightKey(), known)) {
             Await.holds(
                     "a host that lets us in again",

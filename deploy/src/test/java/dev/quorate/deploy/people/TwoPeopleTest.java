@@ -139,7 +139,7 @@ final class TwoPeopleTest {
                 case RunEvent.VoteRefused(_, var account, var refusal) ->
                     answers.put(
                             new Pair(asker, account(account)),
-                            refusal.why().contains("whoever asks never approves")
+                            refusal.why().contains("approve their own plan")
                                     ? Answer.SELF_APPROVAL
                                     : Answer.REFUSED_OTHERWISE);
                 default -> throw new IllegalStateException("only votes were to happen, and not " + event);

@@ -139,7 +139,7 @@ final class RecordedRun {
                         "unix:alice",
                         new Refusal(
                                 "The vote does not count.",
-                                "alice asked for this plan; whoever asks never approves.",
+                                "alice asked for this plan, and nobody can approve their own plan.",
                                 "Get somebody else of etcd-oncall.")));
         pen.write(
                 9_000,

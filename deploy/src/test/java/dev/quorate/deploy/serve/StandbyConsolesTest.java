@@ -68,7 +68,7 @@ final class StandbyConsolesTest {
         var cid = standingBy("cid", "5m", _ -> new Access.Ports(cluster, cluster, List.of()));
         var alice = bea.says("alice", ASK, "--json");
         var plan = plan(alice);
-        assertThat(ends(bea.says("alice", "approve " + plan), 1)).contains("whoever asks never approves");
+        assertThat(ends(bea.says("alice", "approve " + plan), 1)).contains("approve their own plan");
         var bob = cid.says("bob", "approve " + plan);
         assertThat(ends(bob, 0)).contains("done");
         assertThat(ends(alice, 0)).contains("\"kind\":\"step\"", "\"state\":\"done\"");
@@ -121,7 +121,7 @@ final class StandbyConsolesTest {
                 "nobody to lead",
                 SOON,
                 () -> watch.lead().isEmpty() && watch.leader().isEmpty());
-        assertThat(ends(bea.says("alice", ASK), 1)).contains("it sees no bot that leads", "kept nothing of it");
+        assertThat(ends(bea.says("alice", ASK), 1)).contains("no other bot is active", "kept nothing of it");
         assertThat(ends(early, 3)).contains("restarted before it answered; ask again");
         Waiting.until("a new leader", SOON, () -> bea.leadership() == 1);
         assertThat(record.inbox().kept()).isEmpty();

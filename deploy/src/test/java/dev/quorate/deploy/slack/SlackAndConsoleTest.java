@@ -35,7 +35,7 @@ final class SlackAndConsoleTest {
                     .filteredOn(Notice.VoteCast.class::isInstance)
                     .extracting(Notice::text)
                     .satisfiesExactly(
-                            refused -> assertThat(refused).contains("whoever asks never approves"),
+                            refused -> assertThat(refused).contains("approve their own plan"),
                             counted -> assertThat(counted).contains("carol approved"));
             inOneThread(stage, plan);
         }

@@ -66,7 +66,7 @@ final class WhereToAskTest {
             })
     void what_others_have_to_see_is_sent_to_the_room_of_the_cluster(String word) {
         assertThat(answered(SlackPeople.ALICE, word))
-                .contains("Between the two of us I only answer questions", "Go to the cluster's room:")
+                .contains("In direct messages I only answer questions", "Go to the cluster's room:")
                 .contains("alpha in slack:" + SlackFixture.OPS, "gamma in slack:" + SlackFixture.LAB);
         assertNothingHappened();
     }
@@ -80,7 +80,7 @@ final class WhereToAskTest {
     void a_plan_that_waits_can_be_neither_approved_nor_denied_in_a_direct_message() {
         var plan = stage.asked(SlackPeople.ALICE, "alpha", SlackFixture.OPS);
         for (var word : List.of("approve " + plan.brief(), "deny " + plan.digest() + " because no")) {
-            assertThat(answered(SlackPeople.BOB, word)).contains("Between the two of us");
+            assertThat(answered(SlackPeople.BOB, word)).contains("In direct messages");
         }
         assertThat(stage.scene().events(plan)).hasOnlyElementsOfType(RunEvent.Proposed.class);
         assertThat(answered(SlackPeople.BOB, "status")).contains(plan.brief(), "waiting");

@@ -53,13 +53,13 @@ public final class Defragment implements Runbook {
                 .orElseGet(() -> now.health().quorum().failureTolerance() < 1
                                 && now.health().voters().size() > 1
                         ? refusals.no(
-                                "A member answers nobody meanwhile, and the cluster can lose none.",
+                                "A member does not answer while it defragments, and the cluster cannot spare one now.",
                                 "Ask `health`, and fix that first.")
                         : refusals.no(
-                                "A member answers nobody meanwhile, so the moment is yours to choose.",
+                                "A member does not answer while it defragments, so choose the moment yourself.",
                                 VersionEffect.warnings(now.health().versions(), VersionEffect.Moment.DEFRAGMENTING)
-                                        + "Ask `save snapshot`. Then, with your certificates, one at a time and"
-                                        + " `health` after each:"
+                                        + "Ask `save snapshot`. Then run these one at a time, with your certificates,"
+                                        + " and ask `health` after each:"
                                         + commands(now)));
     }
 

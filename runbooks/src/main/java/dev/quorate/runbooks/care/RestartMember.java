@@ -97,13 +97,13 @@ public final class RestartMember implements Runbook {
                                 remarks(now, member),
                                 steps(now, member, place))
                         : refusals.no(
-                                "Its data is gone, damaged or an older copy, so it would vote without knowing what it"
-                                        + " has promised.",
+                                "Its data is gone, damaged or an older copy. Starting it like that can lose"
+                                        + " acknowledged writes.",
                                 "Ask `replace member " + member.where() + "`."));
     }
 
     private static List<String> remarks(PlanContext now, Member member) {
-        var doubt = DataGuards.unconfirmed(now, member).map(words -> words + ". This start may then overwrite them");
+        var doubt = DataGuards.unconfirmed(now, member).map(words -> words + ". This start may then overwrite them.");
         return Stream.concat(doubt.stream(), HostWarnings.of(now.seen()).stream())
                 .toList();
     }

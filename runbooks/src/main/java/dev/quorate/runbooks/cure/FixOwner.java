@@ -76,10 +76,10 @@ public final class FixOwner implements Runbook {
                         new CureCheck.OwnedBy(at, user))));
         var remarks = new ArrayList<>(
                 List.of("Files in " + data + " belong to " + String.join(" and ", patient.strangeOwners())
-                        + ", and etcd runs as " + user + ". `abort` does not give them back"));
+                        + ", and etcd runs as " + user + ". `abort` does not change the owner back."));
         var danger = patient.danger().filter(StartSafety.Danger::lasts);
         steps.addAll(danger.isPresent() ? List.of(patient.release()) : patient.compareAndStart());
-        danger.ifPresent(found -> remarks.add(found.why() + " " + found.instead() + " This plan leaves etcd stopped"));
+        danger.ifPresent(found -> remarks.add(found.why() + " " + found.instead() + " This plan leaves etcd stopped."));
         return patient.plan("fix owner on " + at, remarks, steps);
     }
 }

@@ -134,10 +134,11 @@ public final class MountDisk implements Runbook {
                     new Action.Mount(at, mount.directory(), !mount.unit().isEmpty()),
                     new CureCheck.Mounted(at, mount.directory())));
             remarks.add(mount.source() + " puts " + mount.device() + " at " + mount.directory()
-                    + ". The mount hides what is in that folder now, and `abort` leaves it mounted");
+                    + ". The mount hides what is in that folder now, and `abort` leaves it mounted.");
         }
         steps.addAll(patient.compareAndStart());
-        remarks.add("etcd stays stopped if the disk is empty, is another member's, or has data that the cluster lacks");
+        remarks.add(
+                "etcd stays stopped if the disk is empty, is another member's, or has data that the cluster lacks.");
         return patient.plan("mount disk on " + at, remarks, steps);
     }
 }

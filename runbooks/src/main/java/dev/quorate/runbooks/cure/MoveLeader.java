@@ -101,7 +101,7 @@ public final class MoveLeader implements Runbook {
     private static Plan plan(PlanContext now, Member next) {
         var leader = now.health().member(now.health().leader()).orElseThrow();
         var move = new Step(
-                "Move the leadership from " + leader.where() + " to " + next.where(),
+                "Move leadership from " + leader.where() + " to " + next.where(),
                 Risk.CHANGING,
                 next.where(),
                 new ClusterCheck.HealthyVoters(now.health().healthyVoters().size()),
@@ -112,7 +112,7 @@ public final class MoveLeader implements Runbook {
         return now.planWithoutComparison(
                 "move leader to " + next.where() + " in " + now.ask().cluster(),
                 List.of(),
-                List.of("Writes pause for a moment. The next election may choose another leader"),
+                List.of("Writes pause for a moment. The next election may choose another leader."),
                 List.of(move));
     }
 }

@@ -30,7 +30,7 @@ public final class AddMember implements Runbook {
 
     @Override
     public String summary() {
-        return "make a voter of a host that was never a member, as a learner first";
+        return "add a new host as a learner, then promote it to voter";
     }
 
     @Override

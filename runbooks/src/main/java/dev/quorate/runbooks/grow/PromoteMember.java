@@ -32,7 +32,7 @@ public final class PromoteMember implements Runbook {
 
     @Override
     public String summary() {
-        return "give a vote to a learner that somebody added and never promoted";
+        return "promote a learner that somebody added and left";
     }
 
     @Override
@@ -44,7 +44,7 @@ public final class PromoteMember implements Runbook {
     }
 
     private static Planned planFor(PlanContext now, Member learner) {
-        var refusals = new Refusals("I did not plan to promote " + learner.where() + " (" + learner.id() + ").");
+        var refusals = new Refusals("I did not plan to promote " + learner.where() + ".");
         return voter(refusals, learner)
                 .or(() -> new Learners(now, refusals).notReady(learner))
                 .or(() -> guarded(now, refusals, learner.peerUrls().getFirst()))
@@ -54,7 +54,7 @@ public final class PromoteMember implements Runbook {
 
     private static Optional<Refusal> voter(Refusals refusals, Member member) {
         return member.voter()
-                ? Optional.of(refusals.no("It has its vote already.", "Ask `members` to see who votes."))
+                ? Optional.of(refusals.no("It is already a voter.", "Ask `members` to see who votes."))
                 : Optional.empty();
     }
 

@@ -29,7 +29,7 @@ public final class PromoteProxy implements Runbook {
 
     @Override
     public String summary() {
-        return "make a voter of a host that runs as a proxy: stop it, bring it in as a learner first";
+        return "turn a proxy into a voter: stop it, add it as a learner, then promote it";
     }
 
     @Override
@@ -44,7 +44,7 @@ public final class PromoteProxy implements Runbook {
                 Optional.empty(),
                 joining -> JoiningHost.notAProxy(joining.place())
                         .<Planned>map(why -> refusals.no(
-                                why, "For a host that was never a member ask `add member NAME at " + address + "`."))
+                                why, "For a host that was never a member, ask `add member NAME at " + address + "`."))
                         .orElseGet(() -> Growth.plan(
                                 now,
                                 "promote proxy " + address + " in " + now.ask().cluster(),

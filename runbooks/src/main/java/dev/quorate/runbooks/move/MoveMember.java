@@ -65,8 +65,7 @@ public final class MoveMember implements Runbook {
     }
 
     private static Planned planFor(PlanContext now, Member old, Address address) {
-        var refusals =
-                new Refusals("I did not plan to move " + old.where() + " (" + old.id() + ") to " + address + ".");
+        var refusals = new Refusals("I did not plan to move " + old.where() + " to " + address + ".");
         if (!now.health().healthy(old) || old.learner()) {
             return old.learner()
                     ? refusals.no(
@@ -82,8 +81,8 @@ public final class MoveMember implements Runbook {
         }
         if (now.nextLeader(old).isEmpty()) {
             return refusals.no(
-                    "It is the only healthy voter, and whoever would lead after it has no id yet.",
-                    "Ask `add member NAME at " + address + "`, and when that is done `remove member " + old.where()
+                    "It is the only healthy voter, so no other member can take over as leader yet.",
+                    "Ask `add member NAME at " + address + "`. When that is done, ask `remove member " + old.where()
                             + "`.");
         }
         var hands = ByHand.of(now.seen(), refusals);

@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 record ProvisionRefusals(ClusterName cluster, NewHost host) {
     Refusal noQuorum(List<String> findings) {
         return no(
-                "No endpoint can read from a quorum, so nobody knows the list of members: "
-                        + String.join("; ", findings) + ".",
+                "No endpoint can read from a quorum, so I cannot get the member list: " + String.join("; ", findings)
+                        + ".",
                 "Bring back a majority first, then render again.");
     }
 
     Refusal blind(List<String> reasons) {
         return no(
-                "What I see contradicts itself or is hidden from me: " + String.join(" ", reasons),
-                "Make the endpoints agree, `quorate check` says more, then render again.");
+                "My view of the cluster contradicts itself or is blocked: " + String.join(" ", reasons),
+                "Run `quorate check` and fix what it finds. Then render again.");
     }
 
     Refusal otherCluster(ClusterId seen, ClusterId pinned) {
@@ -34,7 +34,7 @@ record ProvisionRefusals(ClusterName cluster, NewHost host) {
     Refusal addressTaken(Member member) {
         return no(
                 host.address() + " is member " + member.id() + " (" + member.name() + ") of " + cluster + " already.",
-                "Give the new host's address; to bring this member back on its host, say `replace member "
+                "Give the new host's address. To bring this member back on its host, say `replace member "
                         + host.address() + "` in a room of " + cluster + ".");
     }
 
@@ -50,14 +50,14 @@ record ProvisionRefusals(ClusterName cluster, NewHost host) {
                 "The members' " + kind
                         + " URLs have no scheme and port in common, so I cannot tell those of a new one: "
                         + urls.flatMap(List::stream).map(Url::toString).collect(Collectors.joining(", ")) + ".",
-                "Write this host's files by hand, after the member that it shall be like; `quorate check --config FILE"
-                        + " FILES` reads them.");
+                "Write this host's files by hand, with another member's as the model. Then check them with `quorate"
+                        + " check --config FILE FILES`.");
     }
 
     Refusal noHealthyMember() {
         return no(
-                "No member is proven healthy, so I cannot tell which version of etcd a new one must run.",
-                "Ask `health` in a room of " + cluster + " and heal a member first.");
+                "No member is healthy, so I cannot tell which version of etcd a new one must run.",
+                "Ask `health` in a room of " + cluster + " and repair a member first.");
     }
 
     private Refusal no(String why, String instead) {

@@ -23,17 +23,17 @@ record ProvisionRemarks(
                         + " and has never started: it is this host, and its name will be " + host.name() + ".")
                 .orElse("Put the files on the host and name it under `hosts` in my configuration. Then say `add member "
                         + host.name() + " at " + host.address() + "` in a room of "
-                        + seen.name() + ", which starts it as a learner. etcd that starts before that stops with"
+                        + seen.name() + ", which starts it as a learner. If etcd starts earlier, it exits with"
                         + " `member count is unequal`.");
     }
 
     private String untilTheList() {
-        return "These files are right for the members of " + seen.at().truncatedTo(ChronoUnit.SECONDS)
-                + ": after another member was added or removed, render them again.";
+        return "These files match the member list at " + seen.at().truncatedTo(ChronoUnit.SECONDS)
+                + ". If a member is added or removed, render them again.";
     }
 
     private String firstStartOnly() {
-        return "initial_cluster and its state count on the first start with an empty data directory only; once that"
+        return "initial_cluster and its state only apply to the first start with an empty data directory. Once it"
                 + " holds a write-ahead log (WAL), etcd ignores them.";
     }
 

@@ -14,11 +14,12 @@ record LoneLearner(Ask ask, LostCluster cluster, Refusals refusals, Survivor cho
                 ? Optional.of(refusals.no(
                         chosen.place().address() + " was a learner, and etcd panics when a learner is started alone"
                                 + " (`removed all voters`). " + chosen.holds() + ".",
-                        "Its database makes a new cluster. Stop etcd on every host of " + ask.cluster() + ", then on "
-                                + chosen.place().address() + " as root, one line after the other:\n"
+                        "You can build a new cluster from its database. Stop etcd on every host of " + ask.cluster()
+                                + ". Then run these lines on "
+                                + chosen.place().address() + " as root, in order:\n"
                                 + String.join("\n", commands())
                                 + "\n"
-                                + "Then ask `add member NAME at ADDRESS` for each of the others; the first answer says"
+                                + "Then ask `add member NAME at ADDRESS` for each of the others. The first answer says"
                                 + " which `cluster-id` to write into my configuration."))
                 : Optional.empty();
     }

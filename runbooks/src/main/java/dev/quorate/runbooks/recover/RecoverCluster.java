@@ -69,7 +69,7 @@ public final class RecoverCluster implements Runbook {
                         why + " " + place.unit().name() + " on " + place.address()
                                 + " is masked, so I cannot tell where its data lies.",
                         "Type `" + Mask.lift(place.unit())
-                                + "` there, which starts nothing, and ask again: then I compare.");
+                                + "` there, which starts nothing. Then ask again, and I compare the data.");
             }
         }
         return cluster.survivors().stream()
@@ -80,9 +80,10 @@ public final class RecoverCluster implements Runbook {
                 .map(one -> refusals.no(
                         why + " What " + one.place().address() + " holds could not be read.",
                         "If it may hold data that the others have lost, run `"
-                                + one.place().unit().stopCommand() + "` on it and ask again: then I compare."))
-                .orElseGet(() ->
-                        refusals.no(why, "For a failed member ask `replace member X`; `health` shows who is down."));
+                                + one.place().unit().stopCommand()
+                                + "` there. Then ask again, and I compare the data."))
+                .orElseGet(
+                        () -> refusals.no(why, "Ask `health` to see which member is down, and what to do about it."));
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
@@ -108,12 +109,12 @@ public final class RecoverCluster implements Runbook {
         if (named.size() != 1) {
             return refusals.no(
                     "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
-                            + " of this cluster; there are " + cluster.hostList() + ".",
+                            + " of this cluster. The hosts are " + cluster.hostList() + ".",
                     "Use an address.");
         }
         if (cluster.seen().facts(named.getFirst()).isEmpty()) {
             return refusals.no(
-                    named.getFirst() + " was said to be lost, so I can neither read nor start what it holds.",
+                    named.getFirst() + " is named after `lost`, so I can neither read its data nor start it.",
                     "If it has the data, make it reachable and ask again without `lost`.");
         }
         var survivors = cluster.survivors();
@@ -131,7 +132,7 @@ public final class RecoverCluster implements Runbook {
         }
         if (chosen.isEmpty()) {
             return refusals.no(
-                    named.getFirst() + " holds no data of a member.",
+                    named.getFirst() + " holds no data of any member.",
                     survivors.isEmpty()
                             ? (cluster.unreached().isEmpty() ? "No host" : "No host that I reach")
                                     + " holds any: ask `restore cluster from SNAPSHOT`."
@@ -191,10 +192,10 @@ public final class RecoverCluster implements Runbook {
                 "I cannot compare the data: " + chosen.line() + ", and "
                         + others.stream().map(Survivor::holds).collect(Collectors.joining(", ")) + ".",
                 unit.running()
-                        ? "Run `" + unit.stopCommand() + "` on " + at + ", which serves nobody now, and ask"
-                                + " again: then I can read its log."
-                        : "Let somebody look at its log first; what it holds may be the most. If it is beyond reading,"
-                                + " rename its `member` directory, keep it, and ask again.");
+                        ? "Run `" + unit.stopCommand() + "` on " + at
+                                + ", which serves no clients now. Then ask again, and I can read its log."
+                        : "It may have the newest data, so inspect its log first. If the log is unreadable, rename its"
+                                + " `member` directory, keep it, and ask again.");
     }
 
     /// Another start would change nothing, and force-new-cluster on one member would discard what the others have.
@@ -205,12 +206,12 @@ public final class RecoverCluster implements Runbook {
                         + started.stream()
                                 .map(one -> one.place().address().value())
                                 .collect(Collectors.joining(", "))
-                        + ": they exit again or do not find each other, and nothing is lost yet.",
+                        + ". They exit again or do not find each other. Nothing is lost yet.",
                 mayBeHidden(started, cluster) + howFar(started) + " their journals (`journalctl -u "
                         + started.getFirst().place().unit().name()
-                        + "`) and fix what they name: a flag, a certificate that has expired, port 2380 closed"
-                        + " between them, clocks apart. If one is beyond that, stop etcd on all of them and ask again:"
-                        + " then I can compare what each holds. Move no `member` directory away before that.");
+                        + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
+                        + " clock skew. Do not move any `member` directory. If you cannot fix one of them, stop etcd"
+                        + " on all of them and ask again. Then I can compare their data.");
     }
 
     /// The files of a cluster to which nobody writes look the same with and without a quorum.
@@ -222,8 +223,8 @@ public final class RecoverCluster implements Runbook {
         return cluster.isMajority(silent)
                 ? "First run `etcdctl endpoint health` on "
                         + silent.getFirst().place().address()
-                        + ". If it is healthy, only I cannot reach the cluster: stop nothing, and check the way from my"
-                        + " host to etcd's client ports. If it is not: "
+                        + ". If it is healthy, only I cannot reach the cluster. Then stop nothing, and check the"
+                        + " network from my host to etcd's client ports. If it is not: "
                 : "";
     }
 
@@ -233,11 +234,11 @@ public final class RecoverCluster implements Runbook {
         return started.stream()
                 .filter(one -> one.extent().isEmpty() && !known.isEmpty())
                 .findFirst()
-                .map(one -> known.stream().map(Survivor::holds).collect(Collectors.joining(", ")) + "; what "
+                .map(one -> known.stream().map(Survivor::holds).collect(Collectors.joining(", "))
+                        + ". I cannot read the data on "
                         + one.place().address()
-                        + " holds cannot be read while etcd runs there. If that may be more, run"
-                        + " `" + one.place().unit().stopCommand() + "` on it, which serves nobody now, and ask"
-                        + " again. Otherwise read")
+                        + " while etcd runs there. It serves no clients now. If it may have newer data, run `"
+                        + one.place().unit().stopCommand() + "` there and ask again. Otherwise read")
                 .orElse("Read");
     }
 }

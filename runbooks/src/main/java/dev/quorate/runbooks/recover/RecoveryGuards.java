@@ -35,7 +35,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .map(host -> refusals.no(
                         "The data on " + host + " grew while I read it. So the cluster has a quorum, and only I cannot"
                                 + " reach it.",
-                        "Stop nothing. Check the way from my host to etcd's client ports (firewall, certificates),"
+                        "Stop nothing. Check the network from my host to etcd's client ports (firewall, certificates),"
                                 + " then ask `health`."));
     }
 
@@ -45,11 +45,10 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .filter(host -> !lost.contains(host.address()))
                 .findFirst()
                 .map(host -> refusals.no(
-                        host.address() + " cannot be worked on: " + host.why()
-                                + ". If a member lives there, it could come back into the middle of this.",
+                        host.address() + " is out of my reach: " + host.why()
+                                + ". If a member is there, it could come back in the middle of the recovery.",
                         "Make it reachable. " + whatLostMeans()
-                                + " Only if you know that it is off and stays off, say so: add"
-                                + " `lost "
+                                + " Only if you know that it is off and stays off, ask again and add `lost "
                                 + String.join(
                                         ",",
                                         cluster.unreached().stream()
@@ -61,10 +60,10 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     private String whatLostMeans() {
         var gone = cluster.unreached().size();
         return gone == 1
-                ? "If it runs behind a broken network, `lost` throws it out, with what only it has."
-                : "Hosts that vanish together look like a broken network. If these " + gone
-                        + " run behind one, they may be"
-                        + " the living majority, and `lost` ends them, with all that was written there since.";
+                ? "If it is only cut off by the network, `lost` throws it out and discards writes that only it has."
+                : "Hosts that vanish together suggest a network partition. These " + gone
+                        + " may be the majority and still serve. `lost` would throw them out and discard all writes"
+                        + " made there since.";
     }
 
     private Optional<Refusal> notLost(Set<Address> lost) {
@@ -74,10 +73,10 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .findFirst()
                 .map(address -> cluster.memberHosts().contains(address)
                         ? refusals.no(
-                                address + " was said to be lost, and its host answers me over SSH.",
-                                "Leave it out of `lost`; I stop and mask what runs there.")
+                                address + " is named after `lost`, but its host answers me over SSH.",
+                                "Leave it out of `lost`. I then stop and mask etcd there.")
                         : refusals.no(
-                                address + " was said to be lost, and it is no host of this cluster; there are "
+                                address + " is named after `lost`, but it is not in this cluster. The hosts are "
                                         + cluster.hostList() + ".",
                                 "Leave it out of `lost`, or correct it."));
     }
@@ -129,7 +128,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .findFirst()
                 .map(view -> refusals.no(
                         view.endpoint() + " answers as member " + view.status().memberId()
-                                + ", and its host cannot be worked on: it is alive and nobody could stop it.",
+                                + ", but I cannot work on its host. So I could not stop it.",
                         "Make its host reachable for me (see `health`), or switch it off and ask again."));
     }
 
@@ -144,9 +143,9 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                         .map(place -> refusals.no(
                                 "Nobody answers, and I cannot tell which etcd "
                                         + place.unit().name() + " on " + place.address()
-                                        + " would start; 2 and 3 are recovered in different ways.",
-                                "See that its program is called etcd or etcd2 and that it tells its version when asked"
-                                        + " `--version`, then ask again."))
+                                        + " would start. etcd 2 and 3 are recovered in different ways.",
+                                "Make sure that its binary is called etcd or etcd2 and answers `--version`."
+                                        + " Then ask again."))
                 : Optional.empty();
     }
 
@@ -160,7 +159,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                                                 + one.log().cluster())
                                         .collect(Collectors.joining(", "))
                                 + ".",
-                        "Find out which of them is this one before anybody touches the data."))
+                        "Find out which id belongs to this cluster before anybody touches the data."))
                 : Optional.empty();
     }
 
@@ -181,6 +180,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                                         .map(one -> one.place().address().value())
                                         .collect(Collectors.joining(", "))
                                 + ".",
-                        "One of them is a copy: find out which, move its `member` directory away, then ask again."));
+                        "One of them is a copy. Find out which, and move its `member` directory away. Then ask"
+                                + " again."));
     }
 }

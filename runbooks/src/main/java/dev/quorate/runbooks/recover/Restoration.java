@@ -53,10 +53,10 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     private Optional<Refusal> refusal(List<EtcdHost> places) {
         if (places.size() < cluster.memberHosts().size()) {
             return Optional.of(refusals.no(
-                    "Not every host of it can be worked on: " + places.size() + " of "
-                            + cluster.memberHosts().size() + " can.",
-                    "Make all reachable, with etcd's unit installed; hosts that are gone for good come out of the"
-                            + " cluster's `endpoints` in my configuration first."));
+                    "I can only work on " + places.size() + " of its "
+                            + cluster.memberHosts().size() + " hosts.",
+                    "Make every host reachable, with etcd's unit installed. If a host is gone for good, remove"
+                            + " it from `endpoints` in my configuration. Then ask again."));
         }
         var version = version(places);
         return places.stream()
@@ -73,8 +73,8 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 : Optional.of(refusals.no(
                         place.address()
                                 + " has no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or"
-                                + " /opt/bin, and nothing else restores a snapshot.",
-                        "Put the one of its etcd's version there, then ask again."));
+                                + " /opt/bin. I need it to restore a snapshot.",
+                        "Install it there, in the same version as etcd. Then ask again."));
     }
 
     private Plan plan(List<EtcdHost> places, Genesis genesis) {

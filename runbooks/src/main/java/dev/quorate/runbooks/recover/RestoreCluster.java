@@ -57,9 +57,9 @@ public final class RestoreCluster implements Runbook {
                 hasLostData(new Copies(seen, health), refusals);
             case ClusterHealth.Clear health ->
                 refusals.no(
-                        "It has not lost its quorum: " + health.quorum().words() + "; a restore would throw away what"
-                                + " was written since the snapshot.",
-                        "For a failed member ask `replace member X`; `health` shows who is down.");
+                        "It has not lost its quorum: " + health.quorum().words()
+                                + ". A restore would lose all writes since the snapshot.",
+                        "Ask `health` to see which member is down, and what to do about it.");
             case ClusterHealth.NoQuorum _ -> planFor(ask, new LostCluster(seen), refusals);
         };
     }
@@ -74,9 +74,9 @@ public final class RestoreCluster implements Runbook {
                 copies.unique().stream()
                         .findFirst()
                         .map(host -> "First ask `recover cluster from " + host + "`: " + copies.words(host) + ".")
-                        .orElse("If it has lost its data, stop etcd on every member, which ends the service and"
-                                + " deletes nothing. Then ask `restore cluster from "
-                                + furthest.fileName() + "`. What it holds now is set aside by that."));
+                        .orElse("If it has lost its data, stop etcd on every member. That is an outage, but deletes"
+                                + " nothing. Then ask `restore cluster from "
+                                + furthest.fileName() + "`. The restore moves the current data aside."));
     }
 
     private static Refusal lacksData(Copies copies, Refusals refusals) {
@@ -91,9 +91,9 @@ public final class RestoreCluster implements Runbook {
         return refusals.no(
                 "It has a quorum and serves revision " + copies.cluster().revision() + ". It had revision "
                         + then.revision() + " at " + copies.time(then.at())
-                        + ", and no snapshot goes further than it does now.",
-                "If you want a snapshot all the same, stop etcd on every member, which ends the service and deletes"
-                        + " nothing. Then ask again. What it holds now is set aside by that.");
+                        + ", and no snapshot is newer than its current data.",
+                "To restore a snapshot anyway, stop etcd on every member. That is an outage, but deletes nothing. Then"
+                        + " ask again. The restore moves the current data aside.");
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
@@ -105,11 +105,11 @@ public final class RestoreCluster implements Runbook {
     /// An etcd 2 backup is a data directory. A member starts from it in the same way as a survivor.
     private static Refusal ofOldAge(LostCluster cluster, Refusals refusals) {
         return refusals.no(
-                "It is a cluster of etcd " + cluster.ages().oldest()
-                        + ", which has no snapshots: what it has are data directories that `etcdctl backup` wrote.",
-                "Stop etcd on one host, put the `member` directory of a backup (`backup.quorate-...` in the data"
-                        + " directory of the host that made it) in the place of its own, with the same owner, and ask"
-                        + " `recover cluster from` that host.");
+                "It runs etcd " + cluster.ages().oldest()
+                        + ", which has no snapshots. Its backups are data directories written by `etcdctl backup`.",
+                "Find a backup: `backup.quorate-...` in the data directory of the host that made it. Stop etcd on one"
+                    + " host, and move its `member` directory aside. Put the backup's `member` directory there, with"
+                    + " the same owner. Then ask `recover cluster from` that host.");
     }
 
     private static Planned fromSnapshot(Ask ask, LostCluster cluster, Refusals refusals) {
@@ -144,7 +144,7 @@ public final class RestoreCluster implements Runbook {
                 .map(one -> one.fileName() + " (revision " + one.revision() + ", " + one.at() + ")")
                 .toList();
         return refusals.no(
-                "I have no verified snapshot `" + word + "` of it.",
+                "I have no verified snapshot `" + word + "` of this cluster.",
                 known.isEmpty()
                         ? "I have none at all. Recover from a survivor instead, or restore by hand from a snapshot that"
                                 + " was kept elsewhere."

@@ -65,8 +65,8 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<LogEnd> end, 
         return extent.map(known -> known.words() + ", and it runs")
                 .orElse(
                         place.unit().running()
-                                ? "how far its data goes cannot be read while etcd runs"
-                                : "how far its data goes could not be read");
+                                ? "its revision cannot be read while etcd runs"
+                                : "its revision could not be read");
     }
 
     /// How far its data goes, for a sentence that compares two.

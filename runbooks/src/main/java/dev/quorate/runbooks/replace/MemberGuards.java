@@ -55,22 +55,22 @@ final class MemberGuards {
                 .toList();
         return no(
                 failed,
-                "It answers and votes; replacing it first would spend a healthy vote.",
+                "It answers and votes. Replacing it would take a healthy voter out of the cluster.",
                 sick.isEmpty() ? elsewhere(now) : "The one in trouble is " + String.join(", ", sick) + ".");
     }
 
     private static String elsewhere(PlanContext now) {
         return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
                 ? "But " + different.words() + ". " + different.instead()
-                : "Every voter is healthy; ask `health` to see them.";
+                : "Every voter is healthy. Ask `health` to see them.";
     }
 
     private static Optional<Refusal> learner(Member failed) {
         return failed.learner()
                 ? no(
                         failed,
-                        "It is a learner: it has no vote, and replacing is for voters.",
-                        "If it answers, ask `promote member " + failed.where() + "`; if nobody needs it, ask"
+                        "It is a learner, and I only replace voters.",
+                        "If it answers, ask `promote member " + failed.where() + "`. If nobody needs it, ask"
                                 + " `remove member " + failed.where() + "`.")
                 : Optional.empty();
     }
@@ -82,8 +82,8 @@ final class MemberGuards {
                 ? no(
                         failed,
                         "It does not answer me, yet the others still follow it as their leader.",
-                        "Look at the network between me and it; if it really died, the others will have elected "
-                                + "another leader in a few seconds: then ask again.")
+                        "Check the network between my host and it. If it really died, the others elect a new leader"
+                                + " within seconds. Then ask again.")
                 : Optional.empty();
     }
 
@@ -99,10 +99,10 @@ final class MemberGuards {
         var why = health.health().get(other.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
         return no(
                 failed,
-                "Another voter is in trouble too: " + other.where() + " (" + other.id() + "), " + why + "; "
+                "Another voter is in trouble too: " + other.where() + ", " + why + ". The cluster has "
                         + health.quorum().words() + ".",
-                "Bring " + other.where() + " back first, or ask `remove member " + other.where() + "` if it is lost: "
-                        + "with two of them down etcd refuses every add.");
+                "etcd adds no member while two voters are down. Bring " + other.where()
+                        + " back first. If it is gone for good, ask `remove member " + other.where() + "`.");
     }
 
     private static Optional<Refusal> anotherWithOtherData(PlanContext now, Member failed) {
@@ -112,9 +112,9 @@ final class MemberGuards {
                 .findFirst()
                 .flatMap(other -> no(
                         failed,
-                        other.where() + " (" + other.id() + ") holds other data than the majority, too.",
+                        other.where() + " also holds different data from the majority.",
                         "Stop etcd on " + other.where() + " and ask `remove member " + other.where()
-                                + "`; then ask again."));
+                                + "`. Then ask again."));
     }
 
     private static Optional<Refusal> guarded(PlanContext now, Member failed) {
@@ -128,9 +128,9 @@ final class MemberGuards {
                 .or(() -> objectionToRejoin(now, failed, url)
                         .flatMap(objection -> no(
                                 failed,
-                                "Its successor could not join. " + objection.why(),
-                                "Ask `remove member " + failed.where() + "`, which needs no successor. When the rest is"
-                                        + " repaired, `add member` brings its host back.")));
+                                "Its replacement could not join. " + objection.why(),
+                                "Ask `remove member " + failed.where()
+                                        + "` instead. When the rest is repaired, `add member` brings its host back.")));
     }
 
     /// Checks that the successor could be added. Otherwise the member is not removed.
@@ -144,6 +144,6 @@ final class MemberGuards {
     }
 
     static Refusals refusals(Member member) {
-        return new Refusals("I did not plan to replace " + member.where() + " (" + member.id() + ").");
+        return new Refusals("I did not plan to replace " + member.where() + ".");
     }
 }

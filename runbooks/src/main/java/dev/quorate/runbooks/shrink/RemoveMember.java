@@ -69,7 +69,7 @@ public final class RemoveMember implements Runbook {
     }
 
     private static Planned planFor(PlanContext now, Member member) {
-        var refusals = new Refusals("I did not plan to remove " + member.where() + " (" + member.id() + ").");
+        var refusals = new Refusals("I did not plan to remove " + member.where() + ".");
         return new DataGuards(refusals, now)
                 .keeps(member.peerUrls().getFirst().address())
                 .or(() -> guarded(now, refusals, member))
@@ -95,8 +95,8 @@ public final class RemoveMember implements Runbook {
 
     private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, Member member) {
         if (member.voter() && now.health().voters().size() == 1) {
-            return Optional.of(
-                    refusals.no("It is the only voter.", "A cluster without voters is none; stop etcd there instead."));
+            return Optional.of(refusals.no(
+                    "It is the only voter.", "A cluster needs at least one voter. To shut it down, stop etcd there."));
         }
         if (!now.leads(member)) {
             return guarded(now.health(), refusals, member);
@@ -104,8 +104,8 @@ public final class RemoveMember implements Runbook {
         return now.nextLeader(member)
                 .map(heir -> stop(now, refusals, member)
                         .or(() -> guarded(now.health().ledBy(heir.id()), refusals, member)))
-                .orElseGet(() -> Optional.of(
-                        refusals.no("It leads, and nobody else could.", "Bring back another voter first.")));
+                .orElseGet(() -> Optional.of(refusals.no(
+                        "It is the leader, and no other voter can take over.", "Bring back another voter first.")));
     }
 
     /// If leadership cannot be moved, the leader is stopped before its removal, so the cluster must be able to spare
@@ -117,8 +117,9 @@ public final class RemoveMember implements Runbook {
                                 now.health(),
                                 member.peerUrls().getFirst())
                         .map(objection -> refusals.no(
-                                "It leads, and the lead of etcd " + now.version()
-                                        + " cannot be moved, so it would be stopped first. " + objection.why(),
+                                "It is the leader, and etcd " + now.version()
+                                        + " cannot move leadership, so I would have to stop it first. "
+                                        + objection.why(),
                                 "Ask again when another member leads, or add a third one first."))
                 : Optional.empty();
     }
@@ -155,7 +156,8 @@ public final class RemoveMember implements Runbook {
             return ByHand.of(now.seen(), refusals)
                     .map(hands -> hands.remove(now, member))
                     .orElseGet(() -> refusals.no(
-                            "It is alive, and its host cannot be worked on, so what is removed would go on running.",
+                            "It is running, and I cannot work on its host. etcd would keep running there after the"
+                                    + " removal.",
                             "Make its host reachable for me (see `health`), or stop etcd there and ask again."));
         }
         return member.started() && !mayHaveBeenAsked(now, member)
@@ -215,7 +217,7 @@ public final class RemoveMember implements Runbook {
             remarks.add(member.where() + " is down: " + why + ".");
         }
         DataGuards.unconfirmed(now, member)
-                .ifPresent(doubt -> remarks.add(doubt + ". The old data is set aside, not deleted"));
+                .ifPresent(doubt -> remarks.add(doubt + ". The old data is moved aside, not deleted."));
         if (member.learner()) {
             remarks.add(member.where() + " is a learner and has no vote.");
         }

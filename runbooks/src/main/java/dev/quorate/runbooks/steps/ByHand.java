@@ -60,7 +60,7 @@ public final class ByHand {
         ask("save snapshot");
         lines.add("On " + host + ": `" + HandCommands.REVISION
                 + "`. A damaged database may make it fail. If it shows a revision above the cluster's, now "
-                + now.health().revision() + ", go no further: it has data that the others lack");
+                + now.health().revision() + ", stop here: it has data that the others lack");
     }
 
     private Refusal join(PlanContext now, Url url, String name) {
@@ -100,7 +100,7 @@ public final class ByHand {
 
     public Refusal restart(Member member) {
         on(member.peerUrls().getFirst().address(), "down && " + HandCommands.UP_WITH_DATA);
-        return commands("Do not start a member whose data goes further than the cluster's.");
+        return commands("Do not start a member that has newer data than the cluster.");
     }
 
     /// `voters`: as a member without quorum lists them; none where none answers.
@@ -108,12 +108,13 @@ public final class ByHand {
         var seats = seats(voters);
         var named = seats.stream().filter(seat -> seat.isCalled(word)).findFirst();
         if (named.isEmpty()) {
-            return refusals.no("I know no member at " + word + ".", "Name one of " + hosts(seats) + ".");
+            return refusals.no("There is no member at " + word + ".", "Name one of " + hosts(seats) + ".");
         }
         var from = named.get().host();
         return behind(named.get()).orElseGet(() -> {
             recover(from, seats);
-            return commands("By hand the last writes before the failure can be lost; with a login I keep them.");
+            return commands(
+                    "By hand, the last writes before the failure can be lost. With an SSH login I would keep them.");
         });
     }
 
@@ -134,7 +135,7 @@ public final class ByHand {
     private void recover(Address from, List<Seat> seats) {
         var copy = "$DATA/member." + Stamp.suffix(seen) + "-copy";
         var alone = Bootstrap.alone(Generation.V3);
-        lines.add("If most members still have their data, repair the network or start them, and go no further");
+        lines.add("If most members still have their data, repair the network or start them, and stop here");
         lines.add("On " + hosts(seats) + ": `" + HandCommands.REVISION
                 + "`. A host that you cannot reach must be off and stay off");
         lines.add("If another host shows a higher revision than " + from + ", ask again with that one"
@@ -151,7 +152,7 @@ public final class ByHand {
                 from,
                 "down && " + copied + HandCommands.editedForOneStart(alone) + " && up",
                 set(alone) + ", and type `" + copied + "up`");
-        lines.add("Wait until my answer to health shows one healthy voter. Do not leave out the next step: each start"
+        lines.add("Wait until my answer to health shows one healthy voter. Do not skip the next step: each start"
                 + " with these settings throws all other members out");
         either(from, "down && " + HandCommands.EDIT_BACK + " && up", "take both back, and type `down && up`");
         seats.stream()
@@ -179,7 +180,7 @@ public final class ByHand {
         lines.add("Once that has worked on all of them, on " + hosts(seats) + ": `" + HandCommands.UP_WITH_DATA + "`");
         lines.add("Ask me for the members, to see the new id of the cluster. Write it as cluster-id into my"
                 + " configuration, and reload me (`systemctl reload quorate`)");
-        return commands((voters.isEmpty() ? "I take 2380 for the port between members. " : "")
+        return commands((voters.isEmpty() ? "I assume that the peer port is 2380. " : "")
                 + "If the tool does not know --bump-revision, leave out that and --mark-compacted, and restart all"
                 + " clients afterwards.");
     }
@@ -249,7 +250,8 @@ public final class ByHand {
 
     private Refusal commands(String note) {
         if (runs(version -> !version.hasLearners())) {
-            return refusals.no(WHY, "Give me a login on them: my commands to type need etcd 3.4 or newer.");
+            return refusals.no(
+                    WHY, "Give me an SSH login on its hosts. I can only print commands for etcd 3.4 or newer.");
         }
         var tls = seen.endpoints().getFirst().endpoint().scheme().equals("https");
         lines.addFirst("On each host named below, open a root shell and keep it. With kubeadm type `"
@@ -257,7 +259,7 @@ public final class ByHand {
                 + HandCommands.forUnit(tls) + "`");
         return refusals.no(
                 WHY,
-                "These steps do it by hand and delete nothing. Go no further when one fails. They do not cover"
+                "These steps do it by hand and delete nothing. Stop if one fails. They do not cover"
                         + " --wal-dir. "
                         + (runs(version -> version.isAtLeast(3, 6, 0))
                                 ? ""

@@ -53,10 +53,11 @@ record ContainerGuards(Refusals refusals, EtcdHost place) {
                         "Use `kubeadm join`, or upgrade to etcd 3.4 first."))
                 .or(() -> refusals.because(
                         unit.onHost("ETCD_DATA_DIR").isEmpty(),
-                        "The data of etcd on " + place.address() + " is in no folder of the host that I can find.",
-                        "Do not stop that container: its data may go with it. Ask `save snapshot` first. Then mount a"
-                                + " folder at"
-                                + " " + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member."));
+                        "I cannot find etcd's data in any folder of the host " + place.address() + ".",
+                        "Do not stop that container: its data may be deleted with it. Ask `save snapshot` first. Then"
+                                + " mount a"
+                                + " folder"
+                                + " at " + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member."));
     }
 
     private Optional<Refusal> because(boolean holds, String what, String line) {
@@ -64,6 +65,6 @@ record ContainerGuards(Refusals refusals, EtcdHost place) {
                 holds,
                 (place.unit().isPod() ? Container.MANIFEST : place.unit().name()) + " on " + place.address() + " "
                         + what + ".",
-                "Write " + line + ", `systemctl daemon-reload`, then ask again.");
+                "Write " + line + ", run `systemctl daemon-reload`, then ask again.");
     }
 }

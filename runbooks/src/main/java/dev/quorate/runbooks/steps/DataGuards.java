@@ -39,8 +39,8 @@ public record DataGuards(Refusals refusals, PlanContext now) {
                 Copies.isUnique(copies.standing(host)),
                 "It has data that the cluster lacks: " + copies.words(host) + ".",
                 "Do not start etcd there" + stopping(host) + ". Ask `recover cluster from " + host
-                        + "` to bring its data back. To give that up, move " + directory(host)
-                        + "/member away there yourself, then ask again.");
+                        + "` to bring its data back. To give that data up instead, move " + directory(host)
+                        + "/member away yourself and ask again.");
     }
 
     private Refusal unsure(Copies copies, Address host) {
@@ -51,15 +51,14 @@ public record DataGuards(Refusals refusals, PlanContext now) {
                 directory(host),
                 unit.flatMap(HostView.UnitFacts::walDirectory).orElse(""));
         return refusals.no(
-                "I cannot tell whether the cluster has all that lies there: " + copies.words(host)
-                        + ", but it has compacted that revision, and its members' hosts do not show since when they"
-                        + " have their data. After a power failure members with empty disks may have founded a new"
-                        + " one.",
+                "I cannot tell whether the cluster has all of this member's data: " + copies.words(host)
+                        + ". The cluster has compacted that revision, and I cannot tell how old its own data is. After"
+                        + " a power failure, members with empty disks may have founded a new cluster.",
                 "Look for a key that was written long before that. If the cluster has it, on " + host + ": `"
                         + unit.map(HostView.UnitFacts::stopCommand).orElse("systemctl stop etcd") + "`, then `"
                         + data.moveAside("old")
-                        + "`, which deletes nothing; then ask again. If it has not, keep etcd stopped there: that"
-                        + " is the copy to save.");
+                        + "`, which deletes nothing. Then ask again. If the key is missing, keep etcd stopped there:"
+                        + " that data is the copy to save.");
     }
 
     /// Refuses if the others lack data that this healthy voter has, or disagree about which data is right. A voter
@@ -102,7 +101,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
             return Optional.empty();
         }
         var lead = "I cannot confirm that the cluster has the last writes of " + host;
-        var risk = ". It lacks them only if the other members' disks were rolled back";
+        var risk = ". They are only missing if the other members' disks were rolled back";
         return now.seen()
                 .facts(host)
                 .flatMap(HostView.Facts::data)
@@ -111,8 +110,8 @@ public record DataGuards(Refusals refusals, PlanContext now) {
                         ? Optional.of(lead + ", because I could not read its database" + risk)
                         : data.database()
                                 .filter(DataGuards::isUnconfirmed)
-                                .map(stored ->
-                                        lead + " (revision " + stored.revision() + "), as after a compaction" + risk));
+                                .map(stored -> lead + " (revision " + stored.revision()
+                                        + "). That is normal after a compaction" + risk));
     }
 
     public static boolean isUnconfirmed(DatabaseEnd stored) {

@@ -37,8 +37,7 @@ record FileTemplate(Refusals refusals, Address at, HostView.UnitFacts unit, Stri
     private Overrides.Made made(SortedMap<String, String> added, Predicate<String> dropped) {
         var file = unit.configFile().orElseThrow();
         if (file.settings().isEmpty()) {
-            return Overrides.unfit(
-                    refusals, at, unit, "reads " + file.path() + ", which is no list of keys that I can read");
+            return Overrides.unfit(refusals, at, unit, "reads " + file.path() + ", which I cannot parse");
         }
         if (!unit.arguments().stream().allMatch(Overrides::isPlain) || !named(file)) {
             return Overrides.unfit(refusals, at, unit, "names its configuration file in a way that I cannot rewrite");

@@ -66,8 +66,8 @@ public final class HostGuards {
         return refusals.because(
                 host.facts().freeBytes() < needed,
                 "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
-                        + " MiB free; the copy of its data, which is the way back, needs " + needed / MIB + " MiB.",
-                "Free space there, or choose another host that holds data; then ask again.");
+                        + " MiB free. The backup of its data needs " + needed / MIB + " MiB.",
+                "Free space there, or choose another host that holds data. Then ask again.");
     }
 
     /// Returns the largest size that an answering member reports, or else the size of the newest snapshot.
@@ -82,7 +82,7 @@ public final class HostGuards {
         return refusals.because(
                 unit.masked(),
                 unit.name() + " on " + host.address() + " is masked, so systemd cannot tell what it would start.",
-                "Lift the mask there with `" + Mask.lift(unit) + "`, which starts nothing, then ask again.");
+                "Run `" + Mask.lift(unit) + "` there, which starts nothing. Then ask again.");
     }
 
     /// This is the only directory that takes precedence over the one with our mask.
@@ -90,16 +90,16 @@ public final class HostGuards {
         return refusals.because(
                 unit.fragmentPath().startsWith("/etc/systemd/system.control/"),
                 unit.name() + " on " + host.address() + " is installed as " + unit.fragmentPath()
-                        + ", where a runtime mask has no effect, so it could start in the middle.",
-                "Move the file to /etc/systemd/system, `systemctl daemon-reload`, then ask again.");
+                        + ". A runtime mask has no effect there, so etcd could start in the middle of the repair.",
+                "Move the file to /etc/systemd/system, run `systemctl daemon-reload`, then ask again.");
     }
 
     private Optional<Refusal> needsReload() {
         return refusals.because(
                 unit.needsReload(),
                 "The files of " + unit.name() + " on " + host.address()
-                        + " were changed and systemd has not read them yet; my reload would bring in what you"
-                        + " have not seen.",
+                        + " were changed, and systemd has not read them yet. My daemon-reload would apply changes that"
+                        + " are not in the plan.",
                 "Look at `systemctl cat " + unit.name() + "`, run `systemctl daemon-reload`, then ask again.");
     }
 
@@ -112,8 +112,8 @@ public final class HostGuards {
                 .map(one -> refusals.no(
                         "force-new-cluster is still set on " + one.address()
                                 + ": its next restart would throw every other member out.",
-                        "Take the setting out (look for 98-force-new-cluster.conf), `systemctl daemon-reload`,"
-                                + " then ask again."));
+                        "Take the setting out (look for 98-force-new-cluster.conf), run `systemctl"
+                                + " daemon-reload`, then ask again."));
     }
 
     /// Checks every host and directory: a drop-in of ours in /etc would hide the one that we write to /run.
@@ -129,7 +129,7 @@ public final class HostGuards {
     private Refusal leftover(HostView where, HostView.DropIn file) {
         return refusals.no(
                 "A temporary drop-in of an earlier repair was left on " + where.address() + ": " + file.path() + ".",
-                "Read it, delete it, `systemctl daemon-reload`, then ask again.");
+                "Read it, delete it, run `systemctl daemon-reload`, then ask again.");
     }
 
     /// Checks that the data directory can be set aside as a whole.
@@ -147,9 +147,9 @@ public final class HostGuards {
                                 .filter(version -> version.generation() == Generation.V2)
                                 .isPresent())) {
             return Optional.of(refusals.no(
-                    "Its log lies in " + log.get() + ", which I cannot set aside together with its data.",
-                    "That takes etcd 3 and a folder of its own below another, as with `ETCD_WAL_DIR=/wal/etcd`. Stop"
-                            + " etcd, move the log there, change the setting, then ask again."));
+                    "Its WAL is in " + log.get() + ", which I cannot set aside together with its data.",
+                    "I need etcd 3, and the WAL in a subfolder of its own, such as `ETCD_WAL_DIR=/wal/etcd`."
+                            + " Stop etcd, move the WAL there, change the setting, then ask again."));
         }
         var data = host.facts().data();
         return refusals.because(
@@ -173,8 +173,8 @@ public final class HostGuards {
                 .map(endpoint -> refusals.no(
                         unit.name() + " on " + host.address() + " serves port "
                                 + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                                + ", and the endpoint is " + endpoint + ": it may be another cluster's.",
-                        "If it is, bring this one back by hand: I work on one etcd a host. If not, make the endpoint"
+                                + ", and the endpoint is " + endpoint + ". The unit may belong to another cluster.",
+                        "If it does, repair this member by hand: I support one etcd per host. If not, make the endpoint"
                                 + " and the unit's advertise-client-urls agree, then ask again."));
     }
 
@@ -184,7 +184,8 @@ public final class HostGuards {
         return usedLog()
                 .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()))
                 .map(wal -> refusals.no(
-                        holdsLogOf(wal) + ", not of member " + member + ": a wrong host, a wrong disk or an old copy.",
+                        holdsLogOf(wal) + ", not of member " + member
+                                + ". It is the wrong host, the wrong disk or an old copy.",
                         "Find out whose data this is before anybody touches it."));
     }
 
@@ -196,9 +197,9 @@ public final class HostGuards {
                 : ListenUrls.away(unit, peer)
                         .map(problem -> refusals.no(
                                 unit.name() + " on " + host.address()
-                                        + " may not be the unit that ran it: it has no log, and it " + problem + ".",
-                                "If another unit did, do this one by hand. If not, correct the settings of "
-                                        + unit.name() + ", `systemctl daemon-reload`, then ask again."));
+                                        + " may not be this member's unit: it has no log, and it " + problem + ".",
+                                "If another unit ran this member, repair it by hand. If not, correct the settings of "
+                                        + unit.name() + ", run `systemctl daemon-reload`, then ask again."));
     }
 
     /// Leaves out a log that never had a leader and whose database never had a key. A wiped member writes such a log
@@ -219,8 +220,8 @@ public final class HostGuards {
                 .data()
                 .flatMap(HostView.DataDirectory::wal)
                 .map(wal -> refusals.no(
-                        holdsLogOf(wal) + "; a host that is to join holds none.",
-                        "Find out whose data this is. If it is what a removed member left, move its `member` directory"
+                        holdsLogOf(wal) + ". A new member must start without data.",
+                        "Find out whose data this is. If a removed member left it, move its `member` directory"
                                 + " away, then ask again."));
     }
 
@@ -234,9 +235,9 @@ public final class HostGuards {
         return refusals.because(
                 host.facts().freeBytes() < needed,
                 "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
-                        + " MiB free; a new member needs " + needed / MIB
-                        + " MiB (two log segments, the database twice, some room).",
-                "Free space there, then ask again. If a member died of it, that and `systemctl restart` may do: see"
+                        + " MiB free. A new member needs " + needed / MIB
+                        + " MiB: two WAL segments, twice the database, and a margin.",
+                "Free space there, then ask again. If the full disk stopped the member, a restart may be enough: see"
                         + " `health`.");
     }
 
@@ -245,8 +246,8 @@ public final class HostGuards {
                 .etcdVersion()
                 .filter(installed -> !installed.sameMinor(running))
                 .map(installed -> refusals.no(
-                        "etcd " + installed + " is installed on " + host.address() + ", the cluster runs " + running
-                                + "; mixed minor versions belong into an upgrade.",
+                        "etcd " + installed + " is installed on " + host.address() + ", but the cluster runs " + running
+                                + ". A repair must not mix minor versions.",
                         "Install " + running + " there, then ask again."));
     }
 }

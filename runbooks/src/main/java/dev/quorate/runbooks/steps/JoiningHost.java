@@ -37,7 +37,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                         "Member " + member.id() + " is there already"
                                 + (member.started() ? "." : ", added and never started."),
                         member.started()
-                                ? "Ask `members`; to bring back a failed one ask `replace member " + address + "`."
+                                ? "If it has failed, ask `replace member " + address + "`."
                                 : "Ask `remove member " + member.id() + "` first, then ask again."));
     }
 
@@ -47,8 +47,8 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
         return refusals.because(
                 now.health().voters().size() == 1 && !now.version().hasLearners(),
                 "It has one voter, and etcd " + now.version()
-                        + " has no learners: from the add until the new member has started nothing could be written,"
-                        + " and the add could not be taken back.",
+                        + " has no learners. Adding a second voter would block all writes until it starts, and could"
+                        + " not be undone.",
                 "Upgrade it to 3.4 or later first, where a second member joins as a learner.");
     }
 
@@ -62,7 +62,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
             return Optional.of(refusals.no(
                     "A voter is in trouble: " + String.join(", ", sick) + "; "
                             + now.health().quorum().words() + ".",
-                    "Fix that first: ask `replace member " + sick.getFirst() + "` or bring it back."));
+                    "Bring it back first, or ask `replace member " + sick.getFirst() + "`."));
         }
         var url = now.peerUrlAt(address);
         var learner = new Learners(now, refusals).forgotten();
@@ -119,7 +119,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .map(problem -> refusals.no(
                         place.unit().name() + " on " + address + " " + problem + ".",
                         "Correct its settings (`quorate render " + now.ask().cluster() + " NAME " + address
-                                + "` prints right ones), `systemctl daemon-reload`, then ask again."));
+                                + "` prints right ones), run `systemctl daemon-reload`, then ask again."));
     }
 
     /// A permanent proxy setting would apply at every start. A proxy by discovery stops being one without discovery.
@@ -130,7 +130,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .map(mode -> refusals.no(
                         "The settings of " + place.unit().name() + " on " + address + " make it a proxy: proxy is "
                                 + mode + ".",
-                        "Take that setting out, `systemctl daemon-reload`, then ask again."));
+                        "Take that setting out, run `systemctl daemon-reload`, then ask again."));
     }
 
     private Url clientUrl() {
@@ -143,7 +143,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
         var data = place.host().facts().data();
         return data.filter(HostView.DataDirectory::hasProxy).isPresent()
                 ? Optional.empty()
-                : Optional.of("It is no proxy: its data directory holds no `proxy`"
+                : Optional.of("It is not a proxy: its data directory holds no `proxy`"
                         + data.filter(found -> !found.entries().isEmpty())
                                 .map(found -> ", but " + String.join(", ", found.entries()))
                                 .orElse("")

@@ -106,7 +106,7 @@ public record Learners(PlanContext now, Refusals refusals) {
         if (now.health().health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
             return "it does not answer, " + why;
         }
-        return isInSync(learner) ? "it has all data and no vote" : "it has not caught up yet";
+        return isInSync(learner) ? "it has caught up, but was never promoted" : "it has not caught up yet";
     }
 
     private String instead(Member learner) {
@@ -116,13 +116,13 @@ public record Learners(PlanContext now, Refusals refusals) {
                     + ". Then ask again.";
         }
         if (!now.health().healthy(learner)) {
-            return "Ask `health` why, and bring it back; or ask " + removal + " if nobody needs it. Then ask again.";
+            return "Ask `health` why, and bring it back. If nobody needs it, ask " + removal + ". Then ask again.";
         }
         var promotion = "`promote member " + learner.where() + "`";
         var healthy = now.health().healthyVoters().size() + 1;
         return isInSync(learner)
                 ? "Ask " + promotion + ": that makes " + healthy + " healthy voters at once. Then ask again."
-                : "Wait a little, then ask " + promotion + "; it costs nothing meanwhile.";
+                : "Wait a little, then ask " + promotion + ". A learner does not affect the quorum.";
     }
 
     private static String capital(String text) {

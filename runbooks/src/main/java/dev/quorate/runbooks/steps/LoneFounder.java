@@ -44,8 +44,9 @@ record LoneFounder(Refusals refusals, ClusterState seen) {
                         .map(unit -> refusals.no(
                                 at + " runs a cluster of its own, at revision "
                                         + lone.status().revision()
-                                        + ". The others have a quorum, have got further, and miss it. A member that"
-                                        + " lists only itself does that when it loses its data.",
+                                        + ". The others have a quorum and a higher revision, and count it as down."
+                                        + " This happens when a member loses its data and its initial-cluster names"
+                                        + " only itself.",
                                 "If somebody has restored a snapshot there on purpose, ask them first. What clients"
                                         + " have written there will not be in the cluster. On "
                                         + at + ": `" + unit.stopCommand() + "`, then `"

@@ -74,7 +74,7 @@ public final class ManifestCopies {
                 .or(() -> refusals.because(
                         !copy.rival().canBeMoved(),
                         copy.words() + ", with a name that I cannot use in a command.",
-                        "Move it out of that folder; etcd may restart then. Then ask again."));
+                        "Move it out of that folder, which may restart etcd. Then ask again."));
     }
 
     /// `rest` begins with the fence. The file goes back only where the undo of the later steps stops kubelet again.

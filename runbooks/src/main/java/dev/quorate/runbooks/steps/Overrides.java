@@ -149,7 +149,7 @@ public record Overrides(String path, String content, Optional<Companion> compani
     static Unfit unfit(Refusals refusals, Address at, HostView.UnitFacts unit, String why) {
         return new Unfit(refusals.no(
                 unit.name() + " on " + at + " " + why + ".",
-                "I have no safe drop-in for that: do this one by hand, or move its bootstrap settings into "
-                        + "Environment= lines of a drop-in."));
+                "I cannot override that safely. Move its bootstrap settings into Environment= lines of a"
+                        + " drop-in and ask again, or repair it by hand."));
     }
 }

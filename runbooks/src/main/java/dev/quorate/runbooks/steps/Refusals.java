@@ -29,23 +29,24 @@ public record Refusals(String what) {
 
     public Refusal blind(List<String> reasons) {
         return no(
-                "What I see contradicts itself or is hidden from me: " + String.join(" ", reasons),
-                "Make the endpoints agree (a partition, a wrong endpoint in the configuration, a login without"
-                        + " rights?) and ask again.");
+                "My view of the cluster contradicts itself or is blocked: " + String.join(" ", reasons),
+                "Check for a network partition, a wrong endpoint in my configuration, or a login without rights. Then"
+                        + " ask again.");
     }
 
     /// Refuses during a rolling upgrade from etcd 2 to 3: neither the v2 nor the v3 forms fit all members.
     public Optional<Refusal> generations(SeenVersions ages) {
         return because(
                 ages.isMixed(),
-                "It is of two generations at once, in the middle of an upgrade from etcd 2 to 3: " + ages.words() + ".",
-                "Finish the upgrade, or take it back, until all members run the same minor version; then ask again.");
+                "The cluster is in the middle of an upgrade from etcd 2 to 3: " + ages.words() + ".",
+                "Finish the upgrade or roll it back, so that all members run the same minor version. Then ask again.");
     }
 
     Refusal noPlaceForABackup(Version version) {
         return no(
-                "It runs etcd " + version + ", whose backup is made by `etcdctl backup` on the host of a healthy voter,"
-                        + " and I cannot see that voter's data on any of these hosts.",
+                "It runs etcd " + version
+                        + ", so I need to run `etcdctl backup` on the host of a healthy voter. I cannot see the data"
+                        + " on any such host.",
                 "Make one of these hosts reachable for me (see `health`), then ask again.");
     }
 
@@ -54,11 +55,11 @@ public record Refusals(String what) {
         var data = held.stream().map(Copies.Held::words).collect(Collectors.joining(", "));
         return no(
                 "No endpoint can read from a quorum, so no member can be removed or added: "
-                        + String.join("; ", findings) + "." + (data.isEmpty() ? "" : " Of the data, " + data + "."),
+                        + String.join("; ", findings) + "." + (data.isEmpty() ? "" : " On disk, " + data + "."),
                 "Repair the network if it is partitioned. Otherwise ask `recover cluster from "
                         + (data.isEmpty()
-                                ? "X`, X being a host that has its data."
-                                : held.getFirst().host() + "`: no other copy that I could read goes further."));
+                                ? "X`, with a host that still has its data as X."
+                                : held.getFirst().host() + "`, which has the newest data that I could read."));
     }
 
     /// Refuses if no voter is healthy, as when the endpoints answer as members that are not in the list.
@@ -66,7 +67,7 @@ public record Refusals(String what) {
         return because(
                 health.healthyVoters().isEmpty(),
                 "I see no healthy voter: " + health.quorum().words() + ".",
-                "Ask `health`: it says what is wrong with each.");
+                "Ask `health` to see what is wrong with each member.");
     }
 
     public Refusal hostUnknown(Address address) {
@@ -76,7 +77,7 @@ public record Refusals(String what) {
     }
 
     public Refusal hostUnreached(HostView.Unreached host) {
-        return no("Its host cannot be worked on: " + host.why() + ".", host.instead() + " Nothing was changed.");
+        return no("I cannot work on its host: " + host.why() + ".", host.instead() + " Nothing was changed.");
     }
 
     public Refusal foreign(Address at, String manager) {
@@ -85,8 +86,8 @@ public record Refusals(String what) {
 
     private Refusal foreign(Address at, String manager, Function<Distribution, String> way) {
         return no(
-                "etcd on " + at + " is run by " + manager + ", which would undo or fight what I do.",
-                "Do it by the means of " + manager + "."
+                "etcd on " + at + " is run by " + manager + ", which would undo my changes.",
+                "Use the tools of " + manager + " instead."
                         + Distribution.named(manager)
                                 .map(known -> " " + way.apply(known))
                                 .orElse(""));
@@ -97,6 +98,8 @@ public record Refusals(String what) {
     }
 
     public Refusal noUnit(Address at, String why) {
-        return no("No unit on " + at + " owns etcd: " + why + ".", "Install and enable the unit, then ask again.");
+        return no(
+                "No systemd unit on " + at + " runs etcd: " + why + ".",
+                "Install and enable the unit, then ask again.");
     }
 }

@@ -15,8 +15,7 @@ record ScriptGuards(Refusals refusals, EtcdHost place) {
         return words().filter(Bootstrap::hasFlag)
                 .findFirst()
                 .map(flag -> no(
-                        "hands etcd " + flag + ". A new member needs another value, and etcd ends at once when it is"
-                                + " given both.",
+                        "hands etcd " + flag + ". A new member needs another value, and etcd exits if it gets both.",
                         "the flag",
                         assignment(Bootstrap.variable(flag))));
     }
@@ -32,7 +31,7 @@ record ScriptGuards(Refusals refusals, EtcdHost place) {
         var unit = place.unit();
         if (word.startsWith("/") && unit.setting("ETCD_NAME").isEmpty()) {
             return Optional.of(no(
-                    "reads " + word + ", which would win over my settings.", "that line", "EnvironmentFile=" + word));
+                    "reads " + word + ", which would override my settings.", "that line", "EnvironmentFile=" + word));
         }
         var variable = word.startsWith("--") ? Bootstrap.variable(word) : word;
         var unknown = variable.startsWith("ETCD_")

@@ -71,7 +71,7 @@ public final class VersionHazards {
         return Refusals.nothingFor(now.ask())
                 .no(
                         "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
-                        "Nothing is wrong yet, so install the newest " + version.major() + "." + version.minor()
-                                + " on one member after the other first, then ask again.");
+                        "Nothing is wrong yet. First install the newest " + version.major() + "." + version.minor()
+                                + ", one member at a time. Then ask again.");
     }
 }

@@ -22,7 +22,7 @@ final class ChangedRulesTest {
             var plan = room.plan();
             startsAgain(room, two());
             assertThat(room.awaits(RunState.VOID).text())
-                    .contains("is not that of its card any more", "Nothing was changed");
+                    .contains("changed while this plan waited", "Nothing was changed");
             assertThat(room.reply("bob", "approve " + plan).text()).contains("does not count", "ask again");
             assertThat(room.cluster.acts()).isEmpty();
             var card = ((Notice.CardShown) room.reply("alice", "replace member 10.0.1.2 because it is dead")).card();

@@ -33,11 +33,11 @@ final class LateOrdersTest {
             var resume = room.said("carol", "resume", Manner.ADDRESSED);
             room.hears(resume);
             await(looked);
-            assertThat(room.reply("carol", "stop").text()).contains("The run is stopped, which `stop` does not fit.");
+            assertThat(room.reply("carol", "stop").text()).contains("The run is stopped, so `stop` does not apply.");
             said.countDown();
             assertThat(room.await(outboxEntry -> outboxEntry.place().equals(resume.place()))
                             .text())
-                    .contains("I did nothing.", "`stop` was said meanwhile.", "Say `resume` again");
+                    .contains("I did nothing.", "Somebody said `stop` in the meantime.", "Say `resume` again");
             room.reply("carol", "resume");
             room.awaits(RunState.DONE);
         }
@@ -57,7 +57,7 @@ final class LateOrdersTest {
                     .contains("I did nothing.", "`resume`", "Say it again if you still mean it.");
             assertThat(room.await(outboxEntry -> outboxEntry.place().equals(stop.place()))
                             .text())
-                    .contains("The run is stopped, which `stop` does not fit.");
+                    .contains("The run is stopped, so `stop` does not apply.");
             assertThat(room.record()).noneMatch(RunEvent.Resumed.class::isInstance);
         }
     }

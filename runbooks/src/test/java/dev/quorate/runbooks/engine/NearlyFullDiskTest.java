@@ -32,8 +32,7 @@ final class NearlyFullDiskTest {
                             .text())
                     .isEqualTo("I did not start anything in prod-eu. Only 500 MiB of 10240 MiB are free in"
                             + " /var/lib/quorate, and a new run needs 512 MiB for its record and its snapshots."
-                            + " Make room there, then ask again; `preview` and questions are answered"
-                            + " meanwhile.");
+                            + " Free space there, then ask again. `preview` and questions still work.");
             assertThat(room.journal.runs()).isEmpty();
         }
     }
@@ -111,8 +110,7 @@ final class NearlyFullDiskTest {
             assertThat(room.reply("alice", "replace member 10.0.1.2 because it is dead")
                             .text())
                     .isEqualTo("I did not start anything in prod-eu. The free space in /state cannot be told; look with"
-                            + " df. Make room there, then ask again; `preview` and questions are answered"
-                            + " meanwhile.");
+                            + " df. Free space there, then ask again. `preview` and questions still work.");
             assertThat(room.journal.runs()).isEmpty();
         }
     }

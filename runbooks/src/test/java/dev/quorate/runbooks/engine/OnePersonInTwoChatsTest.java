@@ -34,7 +34,7 @@ final class OnePersonInTwoChatsTest {
             assertThat(bot.record()).last().isInstanceOfSatisfying(RunEvent.VoteRefused.class, refused -> {
                 assertThat(refused.person()).isEqualTo("alice");
                 assertThat(refused.account()).isEqualTo("discord:alice");
-                assertThat(refused.refusal().why()).contains("whoever asks never approves");
+                assertThat(refused.refusal().why()).contains("approve their own plan");
             });
             assertThat(bot.record()).hasSize(2);
             assertThat(bot.told(mirrored(DISCORD))).hasSize(1);

@@ -29,7 +29,8 @@ final class SecondPersonTest {
             startsAgain(room);
             assertThat(room.awaits(RunState.VOID).text())
                     .isEqualTo("void: alice asked for this plan, and the account is alice.smith's in my configuration"
-                            + " now: whoever asked is not known as the same person any more." + NOTHING);
+                            + " now. So I can no longer tell who asked."
+                            + NOTHING);
             assertThat(room.reply("alice", "approve " + plan).text()).startsWith("The vote does not count.");
             assertThat(room.cluster.acts()).isEmpty();
         }
@@ -43,7 +44,7 @@ final class SecondPersonTest {
             assertThat(room.reply("alice", "approve " + plan).text())
                     .startsWith(
                             "The vote does not count. alice.smith speaks from an account of alice, who asked for this"
-                                    + " plan; whoever asks never approves.");
+                                    + " plan. Nobody can approve their own plan.");
             room.awaits(RunState.VOID);
             assertThat(room.cluster.acts()).isEmpty();
         }
@@ -103,8 +104,7 @@ final class SecondPersonTest {
             room.clock.set(Duration.ofHours(1).negated());
             room.returns();
             assertThat(room.reply("bob", "approve " + plan).text()).contains("does not count", "ask again");
-            assertThat(room.awaits(RunState.EXPIRED).text())
-                    .contains("which is later than now by my clock: that was set back");
+            assertThat(room.awaits(RunState.EXPIRED).text()).contains("which is in the future. My clock was set back");
             assertThat(room.cluster.acts()).isEmpty();
         }
     }
@@ -160,8 +160,9 @@ final class SecondPersonTest {
         try (var room = stoppedBeforeTheFirstChange("bob")) {
             room.clock.advance(Duration.ofDays(21));
             assertThat(room.reply("alice", "resume").text())
-                    .isEqualTo("I did nothing. Nothing has been changed yet, and alice asked for it: it goes on when"
-                            + " somebody else says so, too. Get somebody else of etcd-oncall to say `resume`.");
+                    .isEqualTo(
+                            "I did nothing. Nothing has been changed yet, and alice asked for it. A second person must"
+                                    + " agree to continue. Get somebody else in etcd-oncall to say `resume`.");
             assertThat(room.cluster.acts()).noneMatch(act -> act.contains("Fence"));
             assertThat(room.reply("carol", "resume")).isNotInstanceOf(Notice.Refused.class);
             room.awaits(RunState.DONE);
@@ -173,10 +174,9 @@ final class SecondPersonTest {
         try (var room = stoppedBeforeTheFirstChange("alice")) {
             room.reply("bob", "resume");
             assertThat(room.texts())
-                    .contains(
-                            "stopped: bob wants to continue. Nothing has been changed yet, and by their last word only"
-                                    + " bob is for it. It takes 2 people, 1 of them of etcd-oncall and not alice.\n"
-                                    + "To agree, say `resume`.");
+                    .contains("stopped: bob wants to continue. Nothing has been changed yet, and right now only"
+                            + " bob is for it. It takes 2 people, 1 of them of etcd-oncall and not alice.\n"
+                            + "To agree, say `resume`.");
             room.reply("alice", "resume");
             room.awaits(RunState.DONE);
         }
@@ -223,7 +223,7 @@ final class SecondPersonTest {
             room.awaits(RunState.STOPPED);
             room.clock.advance(Duration.ofMinutes(16));
             assertThat(room.reply("alice", "resume").text())
-                    .contains("which is over, and alice asked for it: it goes on when somebody else says so, too.");
+                    .contains("which is over, and alice asked for it. A second person must agree to continue.");
             room.reply("bob", "resume");
             room.awaits(RunState.DONE);
         }
@@ -246,7 +246,7 @@ final class SecondPersonTest {
             room.clock.set(Duration.ofMinutes(9).negated());
             room.clock.advance(Duration.ofMinutes(10));
             assertThat(room.reply("alice", "resume").text())
-                    .contains("which is over, and alice asked for it: it goes on when somebody else says so, too.");
+                    .contains("which is over, and alice asked for it. A second person must agree to continue.");
         }
     }
 
@@ -261,7 +261,7 @@ final class SecondPersonTest {
             room.clock.advance(Duration.ofHours(5));
             room.returns();
             assertThat(room.awaits(RunState.NEEDS_PERSON).text())
-                    .contains("It goes on when somebody other than alice says so.");
+                    .contains("To continue, somebody other than alice must agree.");
             assertThat(room.reply("alice", "retry").text()).startsWith("I did nothing.");
             room.reply("carol", "retry");
             room.awaits(RunState.DONE);

@@ -103,7 +103,7 @@ final class SeveralClustersTest {
     void a_stop_is_for_the_only_run_of_the_room() throws InterruptedException {
         standsStill(eu, "a");
         says(BOB, "c", "stop");
-        hears("c", notice -> notice.text().contains("The run is needs-person, which `stop` does not fit."));
+        hears("c", notice -> notice.text().contains("The run is needs-person, so `stop` does not apply."));
     }
 
     /// The order may have been meant for a run that has just ended.

@@ -116,8 +116,8 @@ final class SharedChatTest {
                 .filteredOn(told -> told.notice() instanceof Notice.VoteCast)
                 .singleElement()
                 .satisfies(told -> assertThat(told.notice().text())
-                        .startsWith(
-                                "The vote does not count. alice asked for this plan; whoever asks never approves."));
+                        .startsWith("The vote does not count. alice asked for this plan, and nobody can approve"
+                                + " their own plan."));
     }
 
     @Test
@@ -130,8 +130,9 @@ final class SharedChatTest {
         assertThat(there.told()).singleElement().satisfies(told -> {
             assertThat(told.place().thread()).isEqualTo("t1");
             assertThat(told.notice().text())
-                    .startsWith("I did nothing. The bot that led when you said `replace member 10.0.1.2 because its"
-                            + " disk died` stopped before it handled this.");
+                    .startsWith(
+                            "I did nothing. The active bot stopped before it handled `replace member 10.0.1.2 because"
+                                    + " its disk died`.");
         });
         assertThat(store.inbox().left(clock.now())).isEmpty();
         assertThat(store.journal().runs()).isEmpty();
@@ -184,8 +185,8 @@ final class SharedChatTest {
                 .satisfies(told -> assertThat(told.notice())
                         .isEqualTo(new Notice.Broken(
                                 "",
-                                "I was interrupted while I answered `status`; look at `status`, then say it again if"
-                                        + " it is not there.")));
+                                "I was interrupted while I answered `status`. Ask `status`, and say it"
+                                        + " again if it is not listed.")));
     }
 
     private void says(String who, String text, String thread) {

@@ -158,7 +158,7 @@ final class TrialsTest {
         bot.interceptor.snapshotsIntact = false;
 
         assertThat(bot.refusal("alice", "restore cluster from latest because all disks are gone"))
-                .contains("is damaged: it does not fit its checksum.");
+                .contains("is damaged: it does not match its checksum.");
         assertThat(bot.interceptor.snapshotsRead).hasValue(1);
     }
 

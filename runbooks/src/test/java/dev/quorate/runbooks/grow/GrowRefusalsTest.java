@@ -64,7 +64,7 @@ class GrowRefusalsTest {
                         "add member node1 at 10.0.1.4",
                         spare(),
                         "at 10.0.1.1 has that name"),
-                Refused.no("a spare that is no proxy", PROMOTE, PROMOTING, spare(), "It is no proxy"),
+                Refused.no("a spare that is no proxy", PROMOTE, PROMOTING, spare(), "It is not a proxy"),
                 add("a proxy that is no spare", proxy(), "Ask `promote proxy 10.0.1.4`"));
     }
 
@@ -94,7 +94,7 @@ class GrowRefusalsTest {
                 onSpare(
                         "a foreign manager",
                         host -> host.owner = Optional.of(new HostView.Foreign("k3s")),
-                        "by the means of k3s"),
+                        "the tools of k3s"),
                 onSpare(
                         "no unit",
                         host -> host.owner = Optional.of(new HostView.Nobody("no process and no unit of etcd")),

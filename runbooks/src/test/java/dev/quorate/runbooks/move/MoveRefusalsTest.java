@@ -47,7 +47,7 @@ class MoveRefusalsTest {
                         "the only voter",
                         "move member 10.0.1.1 to 10.0.1.2",
                         SceneFactory.OLD.withSpare(1),
-                        "whoever would lead after it has no id yet"),
+                        "no other member can take over as leader"),
                 no("a host that is not configured", MOVING, SceneFactory.OLD.of(3), "not in my configuration"),
                 no(
                         "its host that cannot be reached",
@@ -66,7 +66,7 @@ class MoveRefusalsTest {
                                         2,
                                         host -> host.wal =
                                                 Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER))),
-                        "a wrong host, a wrong disk or an old copy"),
+                        "the wrong host, the wrong disk or an old copy"),
                 no("its masked unit", MOVING, spare().host(2, SceneHost::fenced), "is masked"),
                 no(
                         "a drop-in of an earlier repair on a third host",

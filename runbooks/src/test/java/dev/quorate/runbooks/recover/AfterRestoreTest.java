@@ -131,7 +131,7 @@ class AfterRestoreTest {
             restores(bot);
             pins(bot, new ClusterId(0xb));
 
-            assertThat(bot.refusal("alice", "save snapshot")).contains("and I know it as b.");
+            assertThat(bot.refusal("alice", "save snapshot")).contains("but I expect b.");
         }
     }
 

@@ -87,7 +87,7 @@ class FurthestCopyTest {
     void nobody_is_told_to_replace_a_masked_member_whose_data_was_not_read() {
         var scene = SceneFactory.OLD.of(3).leads(2).silent(1).host(1, SceneHost::fenced);
         assertThat(asking("10.0.1.1", scene).refusal().text())
-                .contains("is masked", "then I compare")
+                .contains("is masked", "I compare the data")
                 .doesNotContain("replace member");
     }
 

@@ -58,7 +58,7 @@ class KeptCopiesTest {
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1 lost 10.0.1.1", scene)
                         .refusal()
                         .text())
-                .contains("neither read nor start what it holds")
+                .contains("neither read its data nor start it")
                 .doesNotContain("restore");
     }
 

@@ -68,14 +68,14 @@ class RecoverRefusalsTest {
                         "a host that is not lost",
                         FROM + " lost 10.0.1.2",
                         lone(),
-                        "10.0.1.2 was said to be lost, and its host answers me"),
-                no("a host of nobody's", FROM + " lost 10.0.1.9", lone(), "it is no host of this cluster"),
+                        "10.0.1.2 is named after `lost`, but its host answers me"),
+                no("a host of nobody's", FROM + " lost 10.0.1.9", lone(), "it is not in this cluster"),
                 no(
                         "a lost host whose etcd answers",
                         FROM + " lost 10.0.1.3",
                         RecoverPlansTest.gone(SceneFactory.OLD.of(3).silent(1).silent(2), 3)
                                 .reading(3, new EndpointView.NotCurrent("it cannot read from a quorum")),
-                        "it is alive and nobody could stop it"));
+                        "I could not stop it"));
     }
 
     private static Stream<Refused> who() {
@@ -132,7 +132,7 @@ class RecoverRefusalsTest {
                         "a foreign manager",
                         FROM,
                         lone().host(2, host -> host.owner = Optional.of(new HostView.Foreign("kubelet"))),
-                        "by the means of kubelet"),
+                        "the tools of kubelet"),
                 no(
                         "a full disk on one that is to join",
                         FROM,
@@ -147,7 +147,7 @@ class RecoverRefusalsTest {
                 onSurvivor(
                         "too little room for the copy of the survivor's data",
                         host -> host.freeBytes = 150L << 20,
-                        "150 MiB free; the copy of its data, which is the way back, needs 182 MiB"),
+                        "150 MiB free. The backup of its data needs 182 MiB"),
                 no(
                         "the etcd of another cluster on the same host",
                         FROM,
@@ -160,7 +160,7 @@ class RecoverRefusalsTest {
                         "a unit that was guessed by its name",
                         FROM,
                         lone().host(2, Flavor::idle).host(2, host -> host.environment.remove("ETCD_LISTEN_PEER_URLS")),
-                        "may not be the unit that ran it"),
+                        "may not be this member's unit"),
                 onSurvivor("a masked unit", SceneHost::fenced, "is masked"),
                 onSurvivor("a unit that needs a reload", host -> host.needsReload = true, "has not read them yet"),
                 onSurvivor(

@@ -35,7 +35,7 @@ class RecoverTroubleTest {
             var plan = bot.plan(ASK + WHY);
             assertThat(bot.refusal("bob", "approve " + plan + WHY)).contains("prod-eu");
             assertThat(bot.refusal("alice", "approve " + plan + " on prod-eu" + WHY))
-                    .contains("whoever asks never approves");
+                    .contains("approve their own plan");
             bot.says("bob", "approve " + plan + " on prod-eu" + WHY);
             assertThat(bot.answer("bob", "status")).contains("waiting");
             assertThat(bot.cluster.acts()).isEmpty();

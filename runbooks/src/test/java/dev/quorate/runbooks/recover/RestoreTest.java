@@ -90,7 +90,7 @@ class RestoreTest {
 
     static Stream<Refused> cases() {
         return Stream.of(
-                no("a cluster with a quorum", LATEST, SceneFactory.OLD.of(3).silent(2), "a restore would throw away"),
+                no("a cluster with a quorum", LATEST, SceneFactory.OLD.of(3).silent(2), "A restore would lose"),
                 no("no snapshot at all", LATEST, SceneFactory.OLD.loneSurvivor(3), "I have none at all"),
                 no(
                         "a snapshot that is not there",

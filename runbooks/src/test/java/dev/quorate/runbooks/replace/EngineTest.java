@@ -37,7 +37,7 @@ class EngineTest {
             bot.says("bob", "approve " + first);
             bot.awaits(RunState.STOPPED);
             assertThat(bot.refusal("bob", "approve " + second))
-                    .contains("(plan " + first + ", stopped) holds the cluster; there is one run at a time.");
+                    .contains("(plan " + first + ", stopped) holds the cluster. I allow one run at a time.");
             assertThat(bot.refusal("alice", ASK)).contains("holds the cluster");
             assertThat(bot.kinds()).isEqualTo("Fence");
         }
@@ -74,7 +74,7 @@ class EngineTest {
         try (var bot = broken(3)) {
             var plan = bot.plan(ASK);
             assertThat(bot.refusal("mallory", "approve " + plan))
-                    .contains("I do not know who unix:mallory is", "decides nothing");
+                    .contains("I do not know who unix:mallory is", "I do not know who");
             assertThat(bot.refusal("mallory", ASK)).contains("unix:mallory");
             assertThat(bot.record())
                     .filteredOn(RunEvent.VoteRefused.class::isInstance)
@@ -96,7 +96,7 @@ class EngineTest {
             var told = bot.told();
             bot.says(new Account("slack", "U1"), "approve " + plan);
             bot.chat.await(_ -> bot.told() > told, Duration.ofSeconds(20));
-            assertThat(bot.chat.told().get(told).notice().text()).contains("whoever asks never approves");
+            assertThat(bot.chat.told().get(told).notice().text()).contains("approve their own plan");
             assertThat(bot.refusal("dave", "approve " + plan)).contains("dave is not in etcd-oncall.");
             nothingWasDone(bot);
         }

@@ -76,7 +76,7 @@ class InjectedFailuresTest {
             });
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it is dead"));
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
-                    .contains("it did not happen, 3 times", "at last: ", "say `retry`.");
+                    .contains("it did not happen, 3 times", "last answer: ", "say `retry`.");
             assertThat(bot.record().stream().filter(event -> event instanceof RunEvent.NotDone))
                     .hasSize(2);
             bot.says("bob", "retry");
@@ -132,7 +132,7 @@ class InjectedFailuresTest {
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE))
                     .extracting(Notice::text)
                     .asString()
-                    .contains("Nobody can tell whether step 3 happened");
+                    .contains("I cannot tell whether step 3 happened");
             bot.cluster.thaw(frozen);
             bot.says("bob", "retry");
             bot.awaits(RunState.DONE);

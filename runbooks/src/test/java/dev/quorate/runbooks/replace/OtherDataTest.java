@@ -19,7 +19,7 @@ class OtherDataTest {
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it was wiped"));
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
                     .contains(
-                            "step 15 failed: 10.0.1.3 holds other data than the majority: ",
+                            "step 15 failed: 10.0.1.3 holds different data from the majority: ",
                             "Ask `replace member 10.0.1.3`: it gets the data of the majority, and its own is set"
                                     + " aside.",
                             "`abort` ends the run and leaves everything as it is.");
@@ -104,7 +104,7 @@ class OtherDataTest {
             bot.cluster.corrupt(3);
             bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
             assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
-                    .contains("It answers and votes", "10.0.1.3 holds other data");
+                    .contains("It answers and votes", "10.0.1.3 also holds different data");
             assertThat(bot.refusal("alice", "remove member 10.0.1.2"))
                     .contains("The alarm CORRUPT is raised on the whole cluster", "ask `replace member 10.0.1.3`");
         }
@@ -120,8 +120,7 @@ class OtherDataTest {
                 assertThat(bot.refusal("alice", "replace member 10.0.1." + number))
                         .contains("no majority agrees", "Remove and replace none of them yet");
             }
-            assertThat(bot.refusal("alice", "remove member 10.0.1.3"))
-                    .contains("No majority of the voters is seen to hold the same data");
+            assertThat(bot.refusal("alice", "remove member 10.0.1.3")).contains("I see no majority with the same data");
         }
     }
 
@@ -132,8 +131,8 @@ class OtherDataTest {
             assertThat(bot.answer("alice", "health"))
                     .contains(
                             "prod-eu is up, but its members hold different data: ",
-                            "DATA     10.0.1.3 holds other data than the majority: 10.0.1.1, 10.0.1.2 at revision 41"
-                                    + " with hash 00000029; 10.0.1.3 at revision 41 with hash ",
+                            "DATA     10.0.1.3 holds different data from the majority: 10.0.1.1, 10.0.1.2 at revision"
+                                    + " 41 with hash 00000029; 10.0.1.3 at revision 41 with hash ",
                             "NEXT     Ask `replace member 10.0.1.3`");
         }
     }
@@ -158,7 +157,7 @@ class OtherDataTest {
         try (var bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 1))) {
             bot.interceptor.before("Promote", () -> bot.cluster.corrupt(3));
             bot.runs("move member 10.0.1.2 to 10.0.1.4");
-            assertThat(bot.outcome().text()).contains("10.0.1.3 holds other data than the majority");
+            assertThat(bot.outcome().text()).contains("10.0.1.3 holds different data from the majority");
             assertThat(bot.kinds()).doesNotContain("RemoveMember");
         }
     }

@@ -116,7 +116,7 @@ class ReplaceRefusalsTest {
                 no("a second voter down", "10.0.1.2", Scene.of(5).silent(2).silent(3), "10.0.1.3 back first"),
                 no("an alarm", "10.0.1.2", dead().alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT), "CORRUPT"),
                 no("a full database", "10.0.1.2", dead().alarm(Scene.id(3), Alarm.Kind.NOSPACE), "NOSPACE"),
-                no("an alien learner", "10.0.1.2", dead().learner(4), "all data and no vote"),
+                no("an alien learner", "10.0.1.2", dead().learner(4), "was never promoted"),
                 no(
                         "a voter that never started",
                         "10.0.1.2",
@@ -143,7 +143,7 @@ class ReplaceRefusalsTest {
                 onHost(
                         "a foreign manager",
                         host -> host.owner = Optional.of(new HostView.Foreign("kubelet")),
-                        "by the means of kubelet"),
+                        "the tools of kubelet"),
                 onHost(
                         "no unit",
                         host -> host.owner = Optional.of(new HostView.Nobody("no process and no unit of etcd")),
@@ -157,11 +157,11 @@ class ReplaceRefusalsTest {
                 onHost(
                         "the log of another member",
                         host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
-                        "a wrong host, a wrong disk or an old copy"),
+                        "the wrong host, the wrong disk or an old copy"),
                 onHost(
                         "a unit that was guessed by its name",
                         ReplaceRefusalsTest::guessed,
-                        "may not be the unit that ran it"),
+                        "may not be this member's unit"),
                 onHost("no data directory", host -> host.dataKnown = false, "no absolute data directory"),
                 onHost("a full disk", host -> host.freeBytes = 4096, "0 MiB free"),
                 onHost(

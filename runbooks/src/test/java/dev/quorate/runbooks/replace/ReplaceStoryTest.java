@@ -15,7 +15,7 @@ class ReplaceStoryTest {
             var old = bot.cluster.memberOn(2);
             bot.cluster.wipe(2);
             var plan = bot.plan("replace member 10.0.1.2 because its disk died");
-            assertThat(bot.refusal("alice", "approve " + plan)).contains("whoever asks never approves");
+            assertThat(bot.refusal("alice", "approve " + plan)).contains("approve their own plan");
             bot.says("bob", "approve " + plan);
             assertThat(bot.awaits(RunState.DONE, RunState.NEEDS_PERSON).text()).contains("3 voters, 3 healthy");
             assertThat(bot.cluster.leastTolerance()).isZero();

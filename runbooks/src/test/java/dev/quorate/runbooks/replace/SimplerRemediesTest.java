@@ -307,7 +307,7 @@ class SimplerRemediesTest {
                         new PromoteMember(),
                         "promote member 10.0.1.3",
                         dead(),
-                        "has its vote already"),
+                        "is already a voter"),
                 Refused.no(
                         "the promotion of a learner that is down",
                         new PromoteMember(),

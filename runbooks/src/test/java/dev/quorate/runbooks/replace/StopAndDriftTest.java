@@ -266,7 +266,7 @@ class StopAndDriftTest {
             bot.says("bob", "approve " + bot.plan(ASK));
             bot.awaits(RunState.STOPPED);
             assertThat(bot.refusal("bob", "retry"))
-                    .contains("The run is stopped, which `retry` does not fit.", "Say `resume` or `abort`.");
+                    .contains("The run is stopped, so `retry` does not apply.", "Say `resume` or `abort`.");
             assertThat(bot.refusal("dave", "abort")).contains("dave neither asked for this run nor may approve it.");
         }
     }

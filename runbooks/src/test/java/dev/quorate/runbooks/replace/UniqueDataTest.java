@@ -24,8 +24,8 @@ class UniqueDataTest {
                     + " revision 298 (last written 01:32 UTC).";
     private static final String INSTEAD =
             "Do not start etcd there: `systemctl stop etcd2.service` ends its restarts. Ask `recover cluster from"
-                + " 10.0.1.1` to bring its data back. To give that up, move /var/lib/etcd2/member away there yourself,"
-                + " then ask again.";
+                    + " 10.0.1.1` to bring its data back. To give that data up instead, move /var/lib/etcd2/member away"
+                    + " yourself and ask again.";
 
     private static Scene twoCameBackEmpty() {
         return Scene.of(3)
@@ -39,13 +39,13 @@ class UniqueDataTest {
     @Test
     void the_only_member_with_data_is_not_replaced() {
         assertThat(new RunbookCall(new ReplaceMember(), "replace member 10.0.1.1", twoCameBackEmpty()).refusal())
-                .isEqualTo(new Refusal("I did not plan to replace 10.0.1.1 (" + Scene.id(1) + ").", WHY, INSTEAD));
+                .isEqualTo(new Refusal("I did not plan to replace 10.0.1.1.", WHY, INSTEAD));
     }
 
     @Test
     void nor_is_it_removed() {
         assertThat(new RunbookCall(new RemoveMember(), "remove member 10.0.1.1", twoCameBackEmpty()).refusal())
-                .isEqualTo(new Refusal("I did not plan to remove 10.0.1.1 (" + Scene.id(1) + ").", WHY, INSTEAD));
+                .isEqualTo(new Refusal("I did not plan to remove 10.0.1.1.", WHY, INSTEAD));
     }
 
     /// A member that was thrown out, on a host that is to join again.

@@ -193,7 +193,7 @@ class FollowedAdviceTest {
         met.merge("lost", 1, Integer::sum);
         assertThat(plan.remarks())
                 .anyMatch(remark ->
-                        remark.contains("10.0.1." + lost.number) && remark.contains("behind a broken network"));
+                        remark.contains("10.0.1." + lost.number) && remark.contains("cut off by the network"));
     }
 
     /// Immediately starts a member as an answer or a card advises, instead of waiting for an approval.

@@ -66,19 +66,19 @@ class ShrinkRefusalsTest {
                         "a healthy one whose host cannot be reached",
                         host -> host.isUnreached(
                                 HostView.Obstacle.LOGIN, "10.0.1.2 lets quorate not log in", "Install its key."),
-                        "would go on running"),
+                        "would keep running"),
                 onHost(
                         "a healthy one without a unit",
                         host -> host.owner = Optional.of(new HostView.Nobody("no unit of etcd")),
-                        "would go on running"),
+                        "would keep running"),
                 onHost(
                         "a foreign manager",
                         host -> host.owner = Optional.of(new HostView.Foreign("kubelet")),
-                        "by the means of kubelet"),
+                        "the tools of kubelet"),
                 onHost(
                         "the log of another member",
                         host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),
-                        "a wrong host, a wrong disk or an old copy"),
+                        "the wrong host, the wrong disk or an old copy"),
                 onHost("a masked unit", SceneHost::fenced, "is masked"),
                 onHost("no data directory", host -> host.dataKnown = false, "no absolute data directory"),
                 onHost(

@@ -106,9 +106,9 @@ class ShrinkTroubleTest {
     void a_stale_directory_with_another_member_s_log_is_not_touched() throws InterruptedException {
         try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
             bot.cluster.swapDisk(2, bot.cluster.memberOn(3));
-            assertThat(bot.refusal("alice", ASK)).contains("a wrong host, a wrong disk or an old copy");
+            assertThat(bot.refusal("alice", ASK)).contains("the wrong host, the wrong disk or an old copy");
             assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
-                    .contains("a wrong host, a wrong disk or an old copy");
+                    .contains("the wrong host, the wrong disk or an old copy");
         }
     }
 }

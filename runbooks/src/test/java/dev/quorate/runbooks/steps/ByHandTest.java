@@ -51,7 +51,7 @@ final class ByHandTest {
     @Test
     void an_etcd_without_learners_gets_no_commands_that_it_does_not_know() {
         var old = Scene.of(3).silent(2).version(1, "3.3.27").version(3, "3.3.27");
-        assertThat(said(new ReplaceMember(), "replace member 10.0.1.2", old)).endsWith("need etcd 3.4 or newer.");
+        assertThat(said(new ReplaceMember(), "replace member 10.0.1.2", old)).endsWith("for etcd 3.4 or newer.");
     }
 
     private static Scene withoutQuorum() {

@@ -43,7 +43,7 @@ final class VersionHazardsTest {
                                 .isEqualTo(
                                         "I planned nothing for prod-eu. etcd 3.6.2 may panic at its next start once a"
                                                 + " promoted member was removed (etcd-io/etcd#20340). Nothing is wrong"
-                                                + " yet, so install the newest 3.6 on one member after the other first,"
+                                                + " yet, so install the newest 3.6 on one member at a time first,"
                                                 + " then ask again."));
         assertThat(removing(2, running(3, "3.6.4"))).isInstanceOf(Plan.class);
     }
@@ -55,7 +55,7 @@ final class VersionHazardsTest {
                         Plan.class,
                         plan -> assertThat(plan.remarks())
                                 .contains("WARNING: etcd 3.6.2 may panic at its next start once a promoted member was"
-                                        + " removed: install 3.6.4 or newer on every member before anybody restarts one"
+                                        + " removed: install 3.6.4 or newer on every member before you restart one"
                                         + " (etcd-io/etcd#20340)"));
     }
 

@@ -189,7 +189,7 @@ final class CardMessageTest {
         on.put("waiting-too-long", Scenes.waiting(Scenes.ofMany(60), Scenes.ONE));
         on.put("running", going(RunState.RUNNING, Mark.forward(4), 3, "member a1b2c3d4e5f60002 is not in the list"));
         on.put("taking-back", going(RunState.RUNNING, Mark.back(5), 7, "carol aborts"));
-        on.put("paused", going(RunState.PAUSED, Mark.forward(4), 3, "I am going down."));
+        on.put("paused", going(RunState.PAUSED, Mark.forward(4), 3, "I am shutting down."));
         on.put("stopped", going(RunState.STOPPED, Mark.forward(4), 3, "Steps 1 to 3 of 14 are done."));
         on.put(
                 "needs-person",

@@ -202,8 +202,8 @@ final class ThreadTest {
         return List.of(
                 new Notice.Refused(new Refusal(
                         "The vote does not count.",
-                        "alice asked for this plan; whoever asks never approves.",
-                        "Get somebody else of etcd-oncall to say `approve 7f3a91c2`.")),
+                        "alice asked for this plan, and nobody can approve their own plan.",
+                        "Get somebody else in etcd-oncall to say `approve 7f3a91c2`.")),
                 new Notice.VoteCast(Scenes.RUN, PLAN, "bob", true, "bob approved 7f3a91c2"),
                 new Notice.VoteCast(Scenes.RUN, PLAN, "alice", false, "The vote does not count. alice asked."),
                 new Notice.RunChanged(Scenes.RUN, PLAN, RunState.RUNNING, "running: approved by bob."),
