@@ -4,10 +4,7 @@
 lab_break() { # HOST|all FAULT
   need_lab
   lock
-  case $2 in
-    kill | wipe | disk-full | partition | freeze | reboot | stop-etcd | freeze-etcd | slow | hide | close-peer-port | alarm-nospace | alarm-corrupt) ;;
-    *) refuse "deploy/lab cannot break by '$2'; see deploy/lab help" ;;
-  esac
+  [[ $2 != *_* ]] && declare -F "break_by_${2//-/_}" >/dev/null || refuse "deploy/lab cannot break by '$2'; see deploy/lab help"
   if [[ $1 == all ]]; then
     break_all "$2"
   else
@@ -184,6 +181,7 @@ mend_host() { # HOST
   if etcd_is_stopped_by_signal "$1"; then signal_etcd "$1" CONT; say "$name: etcd goes on"; fi
   if disk_is_filled "$1"; then rm "$(root_of "$1")$(runaway_log)"; say "$name: disk space is back"; fi
   await 30 takes_logins "$1" || say "$name: takes no login after 30 s"
+  end_causes "$1"
 }
 
 start_etcd() { # HOST

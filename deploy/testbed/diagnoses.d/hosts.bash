@@ -1,0 +1,57 @@
+# shellcheck shell=bash disable=SC2154  # `work` is set by the script
+# Causes on a host or in a member's data.
+
+# Debian's etcd 3.4 logs plain text and runs as a user of its own. Its unit stays down after an exit.
+on_lab 3 --flavor etcd
+fault wrong-owner wrong-owner advice='fix owner on 10.0.1.2' short
+fault unmount-disk disk-not-mounted advice='mount disk on 10.0.1.2'
+fault read-only-disk disk-read-only
+fault unknown-flag unknown-flag short
+fault duplicate-flag setting-given-twice
+fault take-port port-taken
+fault start-limit start-limit-hit advice='start member 10.0.1.2'
+fault stop-etcd stopped advice='start member 10.0.1.2'
+fault mask masked
+fault freeze-etcd process-frozen
+fault force-new-cluster force-new-cluster-left
+fault damage-database database-damaged advice='replace member 10.0.1.2' short
+fault damage-wal wal-damaged advice='replace member 10.0.1.2'
+fault lose-database database-missing advice='replace member 10.0.1.2'
+fault foreign-data cluster-id-mismatch advice='replace member 10.0.1.2'
+fault partition host-unreachable
+fault disk-full 'disk-full|disk-almost-full'
+fault wipe data-wiped advice='replace member 10.0.1.2' short
+
+# etcd 3.6 logs JSON, and this unit restarts it for ever.
+on_lab 3 --flavor kubespray --etcd 3.6.17 --load
+no_fault 100
+fault out-of-memory out-of-memory
+fault start-timeout start-timeout
+fault duplicate-flag setting-given-twice
+fault damage-database database-damaged advice='replace member 10.0.1.2'
+fault damage-wal wal-damaged advice='replace member 10.0.1.2'
+fault lose-database database-missing advice='replace member 10.0.1.2'
+fault close-peer-port peer-port-blocked before=fall_behind after=come_back wait=60
+fault remove-member data-of-removed-member advice='add member node2 at 10.0.1.2'
+
+on_lab 1 --flavor kubeadm --tls
+fault break-manifest manifest-broken host=1
+fault break-kubelet kubelet-down host=1
+fault damage-database 'majority-lost database-damaged' host=1 before=save_snapshot advice='restore cluster from latest' wait=60
+
+# A closed peer port harms a member only when it needs a snapshot from the leader.
+fall_behind() { # HOST
+  local host
+  for host in 1 2 3; do
+    lab ssh "$host" 'printf "ETCD_SNAPSHOT_COUNT=20\nETCD_SNAPSHOT_CATCHUP_ENTRIES=10\n" | sudo tee -a /etc/etcd.env && sudo systemctl restart etcd'
+  done
+  lab break "$1" stop-etcd
+  lab load burst 70 1
+}
+
+come_back() { lab ssh "$1" sudo systemctl start --no-block etcd; } # HOST
+
+save_snapshot() {
+  ask alice 'save snapshot'
+  ask bob "approve $(jq -rs 'map(.plan // empty) | last' "$work/answer") because it is right"
+}
