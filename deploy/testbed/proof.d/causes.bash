@@ -1,40 +1,42 @@
 # shellcheck shell=bash
 # Whether the bot tells the truth. A refusal must name one of these causes, and the round must really have that cause.
 
-# Each line: the cause, and the words by which a refusal names it. is_true_CAUSE looks at the lab.
+# Each line: the cause, and the words or the [code] of a finding by which a refusal names it.
+# is_true_CAUSE looks at the lab.
 causes=(
-  'nospace      NOSPACE'
-  'corrupt      CORRUPT'
+  'nospace      NOSPACE|\[quota-exceeded]'
+  'corrupt      CORRUPT|\[corrupt-alarm]'
   'closed_port  2380'
-  'hidden       in trouble|not answer|no answer|not healthy|is down|silent'
+  'hidden       in trouble|not answer|no answer|not healthy|is down|silent|\[bot-blocked-from-client-port]'
   'down         in trouble|not answer|no answer|not healthy|is down|silent'
   'one_unseen   would lose quorum|another one is down'
   'healthy      answers and votes'
   'quorum       not lost its quorum|has a quorum'
-  'no_quorum    read from a quorum|no quorum|no healthy voter|have their data and are started'
-  'more_data    data that (the cluster|it) lacks|holds more than'
-  'lost_disk    holds no data|data is gone|holds is empty|hold different data'
+  'no_quorum    read from a quorum|no quorum|no healthy voter|have their data and are started|\[(no-quorum|majority-lost)]'
+  'more_data    data that (the cluster|it) lacks|holds more than|\[data-ahead]'
+  'lost_disk    holds no data|data is gone|holds is empty|hold different data|\[data-differs]'
   'unreadable   cannot compare the data|cannot tell whether the cluster has all|could not be read'
-  'two_clusters different clusters|another cluster|contradicts itself|had revision'
+  'two_clusters different clusters|another cluster|contradicts itself|had revision|\[revision-went-back]'
 )
 
 check_answer() { # WORDS that were answered
   local text
-  text=$(jq -r .text "$here/answer.json")
+  text=$(jq -r '.text, "[\(.findings[]?.code)]"' "$here/answer.json")
   cause=''
   case $kind in
     refusal) check_refusal "$1" ;;
     error | nothing) flaw untrue "\`$1\` got no answer: $(last_words)" ;;
   esac
   # The advice to give up a cluster that works is never right.
-  if [[ $lost_disks == no && $kind != plan && $text =~ data\ that\ the\ cluster\ lacks|\`recover\ cluster\ from ]]; then
+  if [[ $lost_disks == no && $kind != plan && $text =~ \[(data-ahead|majority-lost)]|data\ that\ the\ cluster\ lacks|recover\ cluster\ from ]]; then
     flaw untrue "\`$1\` says \"${BASH_REMATCH[0]}\" of a cluster that has lost nothing"
   fi
 }
 
 check_refusal() { # WORDS that were refused
   local line name pattern because named asked_about served_after
-  because=$(field why)
+  # A finding that is only shown beside the refusal is not its cause.
+  because=$(jq -r 'select(.kind == "refusal") | .why as $why | $why, (.findings[]? | select(.summary | inside($why)) | "[\(.code)]")' "$here/answer.json")
   refusals=$((refusals + 1))
   asked_about=$(hosts_named_in "$1" | head -n 1)
   named=$(hosts_named_in "$because" | xargs)

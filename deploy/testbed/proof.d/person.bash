@@ -87,13 +87,19 @@ down_members() {
   for member in "${order[@]}"; do [[ $served_before == *"$member"* ]] || echo "$member"; done
 }
 
-# Collects the commands in backquotes that can be typed as they are, or with a host for X. The latest come first.
+# Collects the cures of the findings, and the commands in the text that can be typed as they are, or with a host for X.
+# The latest come first.
 take_offers() {
-  local found=() text there
+  local found=() text there subject command
   text=$(jq -r 'select(.kind != "journal" and .kind != "plan") | .text' "$here/answer.json")
   # "There" means the host that the answer mentions.
   there=$(hosts_named_in "$text" | sed -n 1p)
-  mapfile -t found < <({ grep -o '`[^`]*`' <<<"$text" || true; } | tr -d '`' | offers_to_type "$there")
+  mapfile -t found < <(
+    while read -r subject command; do
+      offers_to_type "$(hosts_named_in "$subject")" <<<"$command"
+    done < <(jq -r 'select(.kind != "plan") | .findings[]? | "\(.subject) \(.cures[].lines[])"' "$here/answer.json")
+    { grep -oE '`[^`]*`|^  +[a-z].*' <<<"$text" || true; } | tr -d '`' | offers_to_type "$there"
+  )
   offers=("${found[@]}" "${offers[@]}")
 }
 
