@@ -25,9 +25,8 @@ copy() { # FOLDER UNUSED-FOLDER
   else
     # A process that holds the directory: by its open files, and, where it sees another path, by its locks on the log.
     real=$(readlink -f -- "$2") || no "$directory cannot be resolved"
-    holder=$(find /proc/[0-9]*/fd /proc/[0-9]*/cwd -lname "$real/*" -print -quit 2>/dev/null)
-    holder=${holder#/proc/}
-    [ -z "$holder" ] || no "process ${holder%%/*} holds files in $directory; stop it first"
+    holder=$(holders_of "$real" | head -n 1)
+    [ -z "$holder" ] || no "process $holder holds files in $directory; stop it first"
     for log in "$from"/wal/*.wal "$from"/*.wal; do
       [ -f "$log" ] || continue
       device=$(stat -L -c %d -- "$log")

@@ -35,9 +35,8 @@ done
 
 # A process that holds the directory: by its open files, and, where it sees another path, by its locks on the log.
 real=$(readlink -f -- "$directory") || no "$directory cannot be resolved"
-holder=$(find /proc/[0-9]*/fd /proc/[0-9]*/cwd -lname "$real/*" -print -quit 2>/dev/null)
-holder=${holder#/proc/}
-[ -z "$holder" ] || no "process ${holder%%/*} holds files in $directory; stop it first"
+holder=$(holders_of "$real" | head -n 1)
+[ -z "$holder" ] || no "process $holder holds files in $directory; stop it first"
 for log in "$directory"/member*/wal/*.wal ${QUORATE_WAL:+"$QUORATE_WAL"/*.wal}; do
   [ -f "$log" ] || continue
   device=$(stat -c %d -- "$log")

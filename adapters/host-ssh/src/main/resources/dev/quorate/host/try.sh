@@ -1,6 +1,6 @@
 # try.sh [KIND A B C]...: tries what the steps of a plan need, and writes nothing. Prints a line for each group of four
 # words, in any order: its number, a status and a clause. Status 0: met; 3: not met; 5: cannot be tried; 6: a connection
-# was reset. `on_data DIRECTORY` is on-data.sh, and `restore_tool` is restore-tool.sh.
+# was reset. `on_data DIRECTORY` is on-data.sh, `restore_tool` is restore-tool.sh, and `holders` is holders.sh.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
@@ -51,19 +51,18 @@ try_movable() {
   done
 }
 
-# Whether the process ends by itself before the data is touched: etcd, which a step stops first, or a reader of ours.
-goes_away() { # PID
+# A step stops etcd before its data is touched.
+is_etcd() { # PID
   case $(cat "/proc/$1/comm") in etcd | etcd2 | '') return 0 ;; esac
-  [ -z "$(find "/proc/$1/fd" -lname '*.wal' -perm -200 -print -quit)" ] || return 0
-  parent=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$1/status")
-  tr '\0' '\n' <"/proc/$parent/cmdline" | grep -qxE 'log-end|database-end|read-ahead'
+  [ -n "$(find "/proc/$1/fd" -lname '*.wal' -perm -200 -print -quit)" ]
 }
 
 # Finds what rename-data.sh and copy-data.sh would refuse for.
 try_unused() {
   real=$(readlink -f -- "$1") && [ -d "$real" ] || return 0
-  for holder in $(find /proc/[0-9]*/fd /proc/[0-9]*/cwd -lname "$real/*" 2>/dev/null | cut -d/ -f3 | sort -u); do
-    goes_away "$holder" 2>/dev/null || [ ! -d "/proc/$holder" ] || no "process $holder ($(cat "/proc/$holder/comm")) holds files in $1"
+  holders
+  for holder in $(holders_of "$real"); do
+    is_etcd "$holder" 2>/dev/null || no "process $holder ($(cat "/proc/$holder/comm")) holds files in $1"
   done
 }
 

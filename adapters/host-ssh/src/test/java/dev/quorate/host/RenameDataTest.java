@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +55,23 @@ final class RenameDataTest {
         assertThat(ended.status()).isEqualTo(3);
         assertThat(ended.err()).contains("both " + data + "/member and " + data + "/member.x1 exist");
         assertThat(data.resolve("member/wal/0.wal")).hasContent("log");
+    }
+
+    /// The reader keeps the log open, because nobody takes its output.
+    @Test
+    void our_own_reading_for_a_question_does_not_stop_a_run() throws Exception {
+        var noise = new byte[1 << 21];
+        new Random(1).nextBytes(noise);
+        Files.write(data.resolve("member/wal/0000000000000000-0000000000000000.wal"), noise);
+        var line = Command.of(Script.LOG_END, data.toString(), "1", "any", "1").line("root", Duration.ofMinutes(1));
+        var reader = new ProcessBuilder("sh", "-c", line).start();
+        try (var output = reader.getInputStream()) {
+            assertThat(output.readNBytes(1000)).hasSize(1000);
+
+            var ended = rename("aside");
+
+            assertThat(ended.status()).as(ended.err()).isZero();
+        }
     }
 
     @Test
