@@ -249,8 +249,7 @@ final class Cards<M> {
     }
 
     private M state(Card card) {
-        return rendering.words(
-                card.request().plan().title() + ": " + card.state().word() + ".");
+        return rendering.words(card.request().plan().title() + ": " + card.word() + ".");
     }
 
     private M laidOut(Card card) {
@@ -258,8 +257,8 @@ final class Cards<M> {
             return rendering.card(card);
         } catch (RuntimeException e) {
             LOG.error("the card of {} cannot be laid out", card.run(), e);
-            return rendering.words(FallbackText.first(
-                    card.request().plan().title() + ": " + card.state().word() + ". " + card.last()));
+            return rendering.words(
+                    FallbackText.first(card.request().plan().title() + ": " + card.word() + ". " + card.last()));
         }
     }
 

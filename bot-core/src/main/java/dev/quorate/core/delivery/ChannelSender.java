@@ -142,6 +142,7 @@ final class ChannelSender<M> {
                     Notice.Offered _,
                     Notice.AlreadyAsked _,
                     Notice.Timed _,
+                    Notice.Abridged _,
                     Notice.Broken _ -> waiting.addLast(new Item.Line(entry));
         }
     }

@@ -1,6 +1,7 @@
 package dev.quorate.core.delivery;
 
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.RunState;
 
 /// Replacement texts for a notice that cannot be posted as it is.
 final class FallbackText {
@@ -21,13 +22,17 @@ final class FallbackText {
             case Notice.StepChanged step ->
                 "Plan " + step.plan() + ", " + step.mark() + ": " + step.state().word() + ".";
             case Notice.RunChanged run ->
-                "Plan " + run.plan() + ": " + run.state().word() + ".";
+                "Plan " + run.plan() + ": "
+                        + (run.state() == RunState.DENIED
+                                ? "ended without a change"
+                                : run.state().word()) + ".";
             case Notice.VoteCast vote ->
                 "A vote on plan " + vote.plan() + (vote.counted() ? " counts." : " does not count.");
             case Notice.HealthSeen seen -> seen.healthy() ? "The cluster is healthy." : "The cluster is not healthy.";
             case Notice.Refused _ -> "I did not do what was asked.";
             case Notice.Timed(var answer, _) -> gist(answer);
-            case Notice.Broken _ -> "I hit an internal error.";
+            case Notice.Abridged(var whole, _) -> gist(whole);
+            case Notice.Broken _ -> "Something of mine broke.";
             case Notice.CardShown _,
                     Notice.PlanPreviewed _,
                     Notice.HostLines _,

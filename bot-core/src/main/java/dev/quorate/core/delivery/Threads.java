@@ -69,6 +69,7 @@ final class Threads {
                     Notice.Offered _,
                     Notice.AlreadyAsked _,
                     Notice.Timed _,
+                    Notice.Abridged _,
                     Notice.Broken _ -> Optional.empty();
         };
     }

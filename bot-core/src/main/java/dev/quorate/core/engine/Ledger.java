@@ -108,7 +108,9 @@ final class Ledger {
         var attested = new ArrayList<Notice>();
         doubtful.add(entry.run());
         journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
-            told.addAll(endpointChooser.notices(entry.event(), after, end));
+            var notices = endpointChooser.notices(entry.event(), after, end);
+            var before = open.getOrDefault(entry.run(), after);
+            told.addAll(ThreadLines.abridged(entry.event(), before, after, notices));
             attested.addAll(checkpoints.notices(after, end));
             return Stream.concat(
                             after.places().stream()
@@ -119,10 +121,10 @@ final class Ledger {
                                                             ? told
                                                             : ThreadLines.of(
                                                                     entry.event(),
-                                                                    open.getOrDefault(entry.run(), after),
+                                                                    before,
                                                                     after,
                                                                     place.chat(),
-                                                                    told))
+                                                                    notices))
                                             .stream()),
                             checkpoints.outboxEntries(after, attested).stream())
                     .toList();

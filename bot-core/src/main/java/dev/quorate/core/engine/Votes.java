@@ -244,8 +244,7 @@ final class Votes {
                     person.get(),
                     new Refusal(
                             Eligibility.NOT_COUNTED,
-                            "Plan " + progress.digest() + " is "
-                                    + progress.state().word() + " already.",
+                            "Plan " + progress.digest() + " is " + progress.word() + " already.",
                             "Ask `status`."));
         } else if (doubt.isPresent()) {
             refuse(

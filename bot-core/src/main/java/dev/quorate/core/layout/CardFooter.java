@@ -1,6 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.run.RunState;
 
@@ -12,9 +13,9 @@ public final class CardFooter {
     ///
     /// - `whole`: whether the card shows every step
     public static String of(Card card, boolean whole) {
-        return "Run " + card.run() + ". Digest "
-                + card.request().plan().digest().hex() + "."
-                + (card.state() == RunState.WAITING && whole ? words(card) : "");
+        var plan = card.request().plan();
+        return "Run " + card.run() + ". Cluster seen at " + Utc.clock(plan.observedAt()) + ". Digest "
+                + plan.digest().hex() + "." + (card.state() == RunState.WAITING && whole ? words(card) : "");
     }
 
     private static String words(Card card) {

@@ -3,7 +3,6 @@ package dev.quorate.core.layout;
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
-import dev.quorate.core.plan.Step;
 import java.util.List;
 
 /// The buttons for each state, labeled with a verb and its object. There are none if there is nothing to decide.
@@ -24,9 +23,9 @@ public final class Choices {
         return switch (card.state()) {
             case WAITING ->
                 List.of(
-                        new Choice(approve(card, whole), "Approve plan", Weight.PRIMARY),
-                        new Choice(ButtonId.DENY, "Deny plan", Weight.DANGER),
-                        new Choice(ButtonId.PLAN, "Show plan", Weight.PLAIN),
+                        new Choice(approve(card, whole), "Approve", Weight.PRIMARY),
+                        new Choice(ButtonId.DENY, "Deny", Weight.DANGER),
+                        new Choice(ButtonId.PLAN, "Show commands", Weight.PLAIN),
                         new Choice(ButtonId.RECHECK, "Re-check cluster", Weight.PLAIN));
             case RUNNING ->
                 card.now().stopping() ? List.of() : List.of(new Choice(ButtonId.STOP, "Stop run", Weight.DANGER));
@@ -57,9 +56,18 @@ public final class Choices {
     /// Returns the text of the confirmation dialog. The cluster and the digest come first, so that a long title cannot
     /// push them out.
     public static String meant(Card card, ButtonId id) {
+        return which(card) + weight(card, id) + " " + Headline.capital(Headline.action(card)) + ".";
+    }
+
+    /// Names the plan above a form that shows what is at stake.
+    public static String named(Card card) {
+        return which(card) + Headline.capital(Headline.action(card)) + ".";
+    }
+
+    private static String which(Card card) {
         var plan = card.request().plan();
         return "Cluster " + Escaped.cut(plan.ask().cluster().value(), 80) + ", plan "
-                + plan.digest().brief() + ". " + weight(card, id) + " " + Headline.action(card) + ".";
+                + plan.digest().brief() + ". ";
     }
 
     private static String weight(Card card, ButtonId id) {
@@ -68,9 +76,8 @@ public final class Choices {
                     ? "What has a way back is taken back; nothing else is begun."
                     : card.now().abort().replace("`", "");
         }
-        var plan = card.request().plan();
-        var ends = plan.steps().stream().filter(Step::pointOfNoReturn).count();
-        return "Risk: " + plan.risk().word() + ", " + plan.steps().size() + " steps, " + ends + " without a way back.";
+        var stakes = new Stakes(card.request().plan());
+        return stakes.loss("will be").map(loss -> loss + " ").orElse("") + stakes.undoing();
     }
 
     /// Returns the choices as commands to type, for a chat without buttons.

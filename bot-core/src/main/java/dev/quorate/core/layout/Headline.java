@@ -19,7 +19,8 @@ public final class Headline {
     /// Returns the text for a phone's lock screen: cluster, state and action within the first 60 characters.
     public static String brief(Card card) {
         var cluster = card.request().plan().ask().cluster().value();
-        return Escaped.cut(cluster, CLUSTER) + " " + word(card.state()) + ": " + action(card) + ".";
+        return Escaped.cut(cluster, CLUSTER) + " "
+                + (card.state() == RunState.DENIED ? card.word() : word(card.state())) + ": " + action(card) + ".";
     }
 
     /// Returns the title without the cluster's name, which is shown next to it.
@@ -27,6 +28,10 @@ public final class Headline {
         var title = card.request().plan().title();
         var end = " in " + card.request().plan().ask().cluster();
         return title.endsWith(end) ? title.substring(0, title.length() - end.length()) : title;
+    }
+
+    static String capital(String text) {
+        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     public static String word(RunState state) {

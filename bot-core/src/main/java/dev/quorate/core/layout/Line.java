@@ -5,6 +5,7 @@ import dev.quorate.core.notice.Escaped;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One line of text, made of spans with one style each. Every span is escaped when it is added.
@@ -116,6 +117,13 @@ public record Line(List<Span> spans) {
 
     public String plain() {
         return String.join("", spans.stream().map(Span::text).toList());
+    }
+
+    /// Returns the text with its code between backticks, for a terminal.
+    String marked() {
+        return spans.stream()
+                .map(span -> span.style() == Style.CODE ? "`" + span.text() + "`" : span.text())
+                .collect(Collectors.joining());
     }
 
     /// Cuts the line to `most` characters, and marks the cut. Code stays whole or goes: half a command is another one.

@@ -5,7 +5,6 @@ import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,7 +12,6 @@ import java.util.stream.Stream;
 /// a state.
 public final class NoticeLayout {
     private static final int MOST_LINES = 4;
-    private static final int HEADING = 30;
 
     private NoticeLayout() {}
 
@@ -60,6 +58,7 @@ public final class NoticeLayout {
                                         : List.of());
             case Notice.StepChanged step -> lines(List.of(step(step)), budget);
             case Notice.HostLines output -> HostOutput.excerpt(output, output.lines(), budget);
+            case Notice.Abridged(var whole, _) -> of(whole, budget);
             case Notice.HostSpill spill -> of(spill.told(), budget);
             case Notice.HealthSeen seen -> health(seen, budget);
             case Notice.Reported reported -> ReportLayout.of(reported.report(), budget);
@@ -109,20 +108,14 @@ public final class NoticeLayout {
         };
     }
 
-    /// The state, which the core writes before the first colon, stands out. A name there keeps its case.
+    /// The notice's state stands out where its text begins with it.
     private static Line headed(String text, RunState state) {
-        var colon = text.indexOf(": ");
-        if (colon <= 0 || colon >= HEADING) {
-            return Line.of("").andMarked(text);
-        }
-        var heading = text.substring(0, colon);
-        var isState = heading.equals(state.word())
-                || heading.equals(Headline.word(state))
-                || heading.equals("withdrawn")
-                || heading.equals("aborted");
-        var first = heading.substring(0, 1);
-        return Line.bold((isState ? first.toUpperCase(Locale.ROOT) : first) + heading.substring(1) + ":")
-                .andMarked(text.substring(colon + 1));
+        return Stream.of(state.word(), Headline.word(state), "withdrawn")
+                .map(word -> word + ":")
+                .filter(text::startsWith)
+                .findFirst()
+                .map(heading -> Line.bold(Headline.capital(heading)).andMarked(text.substring(heading.length())))
+                .orElseGet(() -> Line.of("").andMarked(text));
     }
 
     /// What is cut may be what somebody has to do, so all of it follows as a file.

@@ -18,7 +18,7 @@ public final class Times {
         return seconds < 7_200 ? several(time.toMinutes(), "minute") : several(time.toHours(), "hour");
     }
 
-    private static String several(long count, String unit) {
+    static String several(long count, String unit) {
         return count + " " + unit + (count == 1 ? "" : "s");
     }
 }

@@ -54,6 +54,11 @@ public record Card(
         votes = List.copyOf(votes);
     }
 
+    /// Returns the state as people read it.
+    public String word() {
+        return state == RunState.DENIED && Vote.denial(votes).isEmpty() ? "withdrawn" : state.word();
+    }
+
     public static Card of(Progress progress, Url via) {
         var request = progress.request();
         return new Card(

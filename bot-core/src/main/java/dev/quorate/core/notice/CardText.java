@@ -1,45 +1,20 @@
 package dev.quorate.core.notice;
 
-import dev.quorate.core.approval.Ruling;
-import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Step;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/// A card in plain text: the transcript of the console, the fallback of every chat, and the golden files.
+/// A plan in full as plain text, for its file, the record and the golden files. Its card is `layout.CardView`.
 public final class CardText {
 
     private CardText() {}
 
-    public static String of(Card card) {
-        var request = card.request();
-        var plan = request.plan();
-        var lines = new StringJoiner("\n");
-        lines.add("plan " + plan.digest().brief() + " - " + plan.title() + " - observed " + Utc.clock(plan.observedAt())
-                + age(card.evidenceAge()));
-        body(plan, lines);
-        lines.add("asked by " + request.asker()
-                + plan.ask().reason().map(why -> " because " + why).orElse(", no reason given") + " - "
-                + request.needs() + (request.rule().reason() ? ", a reason on record" : "") + " - expires "
-                + Utc.clock(request.expires()));
-        card.votes().forEach(vote -> lines.add(vote(vote)));
-        lines.add(whatToSay(card));
-        return lines.toString();
-    }
-
-    private static String whatToSay(Card card) {
-        var brief = card.request().plan().digest().brief();
-        return "say: " + Ruling.approval(card.request(), card.votes()) + " | deny " + brief + " because ... | withdraw "
-                + brief;
-    }
-
-    /// Returns the part that depends only on the plan. This is the content of the plan's golden file.
+    /// Returns every step with its quorum and its undo, and every remark.
     public static String of(Plan plan) {
         var lines = new StringJoiner("\n");
         lines.add(plan.title() + " - observed " + Utc.clock(plan.observedAt()));
@@ -98,20 +73,5 @@ public final class CardText {
                         step.undo().words(),
                         step.pointOfNoReturn() ? "   POINT OF NO RETURN" : "")
                 .stripTrailing();
-    }
-
-    private static String vote(Vote vote) {
-        return switch (vote) {
-            case Vote.Yes yes ->
-                "approved by " + yes.person() + " at " + Utc.clock(yes.at())
-                        + yes.reason().map(why -> " because " + why).orElse("");
-            case Vote.No no -> "denied by " + no.person() + " at " + Utc.clock(no.at()) + " because " + no.reason();
-        };
-    }
-
-    private static String age(Duration age) {
-        return age.isNegative()
-                ? " by a clock that was set back before this card"
-                : ", " + age.toMillis() + " ms before this card";
     }
 }

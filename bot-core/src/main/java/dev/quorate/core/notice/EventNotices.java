@@ -139,7 +139,7 @@ public final class EventNotices {
             return Optional.empty();
         }
         return Optional.of("checkpoint " + sealed.text() + " of the record: run " + now.run() + " on "
-                + now.request().plan().ask().cluster() + " " + now.state().word() + ", its event " + now.sequence());
+                + now.request().plan().ask().cluster() + " " + now.word() + ", its event " + now.sequence());
     }
 
     private static List<Notice> verified(Progress now, RunEvent.Verified event) {

@@ -29,7 +29,8 @@ public sealed interface Notice {
     record CardShown(Card card) implements Notice {
         @Override
         public String text() {
-            return CardText.of(card);
+            return "plan " + card.request().plan().digest().brief() + " is " + card.word() + ": "
+                    + CardText.of(card.request().plan());
         }
     }
 
@@ -175,6 +176,15 @@ public sealed interface Notice {
         @Override
         public Audience audience() {
             return answer.audience();
+        }
+    }
+
+    /// A line of a run for a terminal, which shows `brief` as a thread does, and `whole` on request. An empty `brief`
+    /// means that a thread leaves the line out.
+    record Abridged(Notice whole, String brief) implements Notice {
+        @Override
+        public String text() {
+            return whole.text();
         }
     }
 

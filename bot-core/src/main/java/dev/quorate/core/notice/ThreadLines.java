@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Selects the notices of an event for the thread of a chat with editable cards: one line for each change of state.
-/// The card shows the steps in between; a terminal and the record get all of them.
+/// The card shows the steps in between; the record and `--json` have all of them.
 public final class ThreadLines {
     private ThreadLines() {}
 
-    /// `told` is what a terminal gets.
+    /// `told` is every notice of the event.
     public static List<Notice> of(RunEvent event, Progress before, Progress now, String chat, List<Notice> told) {
         var lines = told.stream()
                 .filter(notice -> !(notice instanceof Notice.CardShown))
@@ -55,6 +55,23 @@ public final class ThreadLines {
                     RunEvent.Recovered _ -> lines;
         };
         return Stream.concat(kept.stream(), told.stream().filter(Notice.CardShown.class::isInstance))
+                .toList();
+    }
+
+    /// Returns all that is `told`, each line of the run with what a thread shows in its place. Votes stay as they are,
+    /// because they are the answer to whoever typed them.
+    public static List<Notice> abridged(RunEvent event, Progress before, Progress now, List<Notice> told) {
+        var thread = of(event, before, now, "", told);
+        return told.stream()
+                .map(notice -> thread.contains(notice) || notice instanceof Notice.VoteCast
+                        ? notice
+                        : new Notice.Abridged(
+                                notice,
+                                thread.stream()
+                                        .filter(notice.getClass()::isInstance)
+                                        .map(Notice::text)
+                                        .findFirst()
+                                        .orElse("")))
                 .toList();
     }
 

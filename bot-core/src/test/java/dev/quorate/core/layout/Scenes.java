@@ -159,7 +159,7 @@ public final class Scenes {
         var name = "node-with-a-name-that-somebody-thought-of-in-a-hurry.rack-12.hall-4.prod-eu.example.org";
         var list = new ArrayList<Step>();
         for (var at = 0; at < steps; at++) {
-            list.add(fence(new Address(name)));
+            list.add(fence(new Address(at + name)));
         }
         list.add(remove(DEAD));
         return plan(

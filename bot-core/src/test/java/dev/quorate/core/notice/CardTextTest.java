@@ -8,19 +8,17 @@ import dev.quorate.core.plan.Plans;
 import dev.quorate.core.run.SampleRuns;
 import org.junit.jupiter.api.Test;
 
-/// The card as the console and every fallback show it, whole.
+/// The plan as its file and the record show it.
 class CardTextTest {
     private static String anonymous(String text) {
         var plan = Plans.replace();
-        return text.replace(plan.digest().brief(), "DIGEST--")
-                .replace(Fingerprint.sha256(plan.fingerprint().hex()).substring(0, 8), "STATE---");
+        return text.replace(Fingerprint.sha256(plan.fingerprint().hex()).substring(0, 8), "STATE---");
     }
 
     @Test
-    void a_card_shows_who_what_and_what_it_would_cost() {
-        var card = Card.of(SampleRuns.progress("voted"), Scene.client(1));
-        assertThat(anonymous(CardText.of(card))).isEqualTo("""
-            plan DIGEST-- - replace member 10.0.1.2 in prod-eu - observed 02:11:40 UTC, 2000 ms before this card
+    void the_plan_in_full_has_the_quorum_and_the_undo_of_every_step() {
+        assertThat(anonymous(CardText.of(Plans.replace()))).isEqualTo("""
+            replace member 10.0.1.2 in prod-eu - observed 02:11:40 UTC
             risk: destructive - 3 voters, 2 healthy, quorum 2, can lose 0 -> at worst 3 voters, 2 healthy, quorum 2, can lose 0 -> after 2 voters, 2 healthy, quorum 2, can lose 0
             cluster prod-eu (181c969f82c4656), etcd 3.4.23, state STATE---
              1 Save a snapshot                                            3/2/2            undo: nothing to undo
@@ -30,11 +28,8 @@ class CardTextTest {
              5 Add a learner                                              2/2/2            undo: remove it again
              6 Write the drop-in                                          2/2/2            undo: delete it
              7 Wait until the learner has caught up                       2/2/2            undo: nothing to undo
-            ! during steps 1 to 7, losing 10.0.1.1 or 10.0.1.3 loses the cluster
-            ! it is down: connection refused
-            asked by alice because its disk died - needs 1 of etcd-oncall, not alice - expires 02:26:42 UTC
-            approved by bob at 02:11:42 UTC because go
-            say: approve DIGEST-- | deny DIGEST-- because ... | withdraw DIGEST--\
+            ! while steps 1 to 7 run, losing 10.0.1.1 or 10.0.1.3 loses the cluster
+            ! it is down: connection refused\
             """);
     }
 

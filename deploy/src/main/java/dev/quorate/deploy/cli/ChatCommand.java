@@ -23,6 +23,8 @@ record ChatCommand(Arguments given, Streams streams) implements Command {
             String.class,
             "Send one command, print the answers until it has finished, and exit. `-c -` does that for each line of"
                     + " the standard input, and ends each answer with an empty line.");
+    private static final Option<Boolean> JOURNAL =
+            Option.flag("--journal", "Print every step of a run and every line of its hosts' journals.");
     private static final Option<Boolean> NO_WAIT = Option.flag("--no-wait", "Exit as soon as the plan is posted.");
     private static final Option<Integer> TIMEOUT =
             Option.of("--timeout", "SECONDS", Integer.class, "Stop waiting after this time. A run goes on.");
@@ -31,7 +33,7 @@ record ChatCommand(Arguments given, Streams streams) implements Command {
                     "chat",
                     "Talks to the running bot over its Unix socket.",
                     (given, _, streams) -> new ChatCommand(given, streams))
-            .with(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, Option.JSON, NO_WAIT, TIMEOUT)
+            .with(Option.CONFIG, SOCKET, ROOM, AS, COMMAND, Option.JSON, JOURNAL, NO_WAIT, TIMEOUT)
             .asIn("chat", "chat -c 'replace member 10.0.1.2 because its disk died'");
 
     @Override
@@ -59,6 +61,7 @@ record ChatCommand(Arguments given, Streams streams) implements Command {
                 given.get(AS),
                 given.get(COMMAND),
                 given.json(),
+                given.isOn(JOURNAL),
                 given.isOn(NO_WAIT),
                 given.get(TIMEOUT).map(Duration::ofSeconds),
                 Streams.isTerminal(),

@@ -6,6 +6,7 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.Parked(var left) -> "the bot went down in good order" + said(left);
             case RunEvent.Recovered(var where) -> "the bot came back" + said(where);
             case RunEvent.Closed(var state, var summary) ->
-                state.word() + " after " + Times.words(total) + said(summary);
+                (state == RunState.DENIED ? "ended" : state.word()) + " after " + Times.words(total) + said(summary);
         };
     }
 

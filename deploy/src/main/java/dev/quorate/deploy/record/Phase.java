@@ -4,6 +4,7 @@ import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ record Phase(Instant began, Duration took, String what) {
                 case RunEvent.RetryAsked(var person, _) -> "Waiting, until " + person + " retried";
                 case RunEvent.AbortAsked(var person, _) -> "Waiting, until " + person + " aborted";
                 case RunEvent.Recovered _ -> "The bot was away";
-                case RunEvent.Closed(var state, _) -> "Until the end: " + state.word();
+                case RunEvent.Closed(var state, _) ->
+                    state == RunState.DENIED ? "Waiting for approval" : "Until the end: " + state.word();
                 default -> "";
             };
             if (!ended.isEmpty()) {

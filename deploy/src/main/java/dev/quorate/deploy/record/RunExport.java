@@ -102,7 +102,7 @@ public final class RunExport {
     }
 
     private String title() {
-        return last.request().plan().title() + ": " + last.state().word();
+        return last.request().plan().title() + ": " + last.word();
     }
 
     private static String embedded(Image picture) {
@@ -153,7 +153,7 @@ public final class RunExport {
         var end = sealed.getLast();
         var asked = (RunEvent.Proposed) story.first().event();
         return List.of(
-                "State: " + last.state().word(),
+                "State: " + last.word(),
                 "Plan: " + last.digest().hex(),
                 "Cluster: " + last.request().plan().ask().cluster() + ", id "
                         + last.request().plan().clusterId(),

@@ -62,7 +62,7 @@ public final class RunHistory {
         var last = told.getLast();
         var lines = new ArrayList<String>();
         lines.add("run " + last.entry().run() + " - " + plan.title() + " in "
-                + plan.ask().cluster() + " - " + last.now().state().word());
+                + plan.ask().cluster() + " - " + last.now().word());
         lines.add("plan " + plan.digest().hex());
         CardText.of(plan).lines().map(Escaped::line).forEach(lines::add);
         lines.add("");

@@ -8,6 +8,7 @@ import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
 import dev.quorate.journal.RunHeading;
 import dev.quorate.journal.SqlJournal;
 import java.time.Instant;
@@ -57,7 +58,8 @@ public final class RunList {
         var time = time(one);
         return time.filter(since::isAfter).isPresent()
                 ? Optional.empty()
-                : Optional.of(time.flatMap(at -> one.end().map(end -> row(one, at, end)))
+                : Optional.of(time.flatMap(
+                                at -> one.end().filter(RunList::isPlain).map(end -> row(one, at, end, end.state())))
                         .orElseGet(() -> row(journal, one.run())));
     }
 
@@ -93,12 +95,19 @@ public final class RunList {
                         Optional.empty()),
                 at,
                 new RunHeading.End(
-                        run.state().word(), plan.title(), run.request().asker()));
+                        run.state().word(), plan.title(), run.request().asker()),
+                run.word());
     }
 
-    private static Row row(RunHeading one, Instant at, RunHeading.End end) {
+    /// A plan that was withdrawn is stored as denied. Only its votes tell the two apart.
+    private static boolean isPlain(RunHeading.End end) {
+        return !end.state().equals(RunState.DENIED.word());
+    }
+
+    /// `word` is the state as people read it.
+    private static Row row(RunHeading one, Instant at, RunHeading.End end, String word) {
         return new Row(
-                Stream.of(Times.second(at), one.run().value(), one.cluster(), end.state(), end.asker(), end.title())
+                Stream.of(Times.second(at), one.run().value(), one.cluster(), word, end.asker(), end.title())
                         .map(Escaped::line)
                         .toList(),
                 json(one.run(), end.state(), end.title())

@@ -103,12 +103,12 @@ final class ArgumentsTest {
     @Test
     void a_chat_takes_everything_at_once() {
         var options = ((ChatCommand)
-                        parse("chat --socket s --room ops --as bob -c health --json --no-wait --timeout 9"))
+                        parse("chat --socket s --room ops --as bob -c health --json --journal --no-wait --timeout 9"))
                 .options();
         assertThat(options.socket()).isEqualTo(Path.of("s"));
         assertThat(List.of(options.room(), options.as(), options.command()))
                 .containsExactly(Optional.of("ops"), Optional.of("bob"), Optional.of("health"));
-        assertThat(options.json() && options.noWait()).isTrue();
+        assertThat(options.json() && options.journal() && options.noWait()).isTrue();
         assertThat(options.timeout()).contains(Duration.ofSeconds(9));
     }
 

@@ -35,8 +35,8 @@ final class UnreadCardsTest {
         var plan = trial.asked(DiscordPeople.ALICE, "alpha", DiscordFixture.OPS);
         var card = discord.message(plan.channel(), plan.card()).orElseThrow();
         assertThat(FakeDiscord.readsWithoutEmbeds(card))
-                .startsWith("**Waiting for approval: replace member 10.0.1.2")
-                .contains("**Risk: destructive**", "Quorum during: at worst", "\n1\\. ", plan.digest());
+                .startsWith("**Replace member 10.0.1.2")
+                .contains("Step 3 cannot be undone.", "2 of 3 up", "1 Snapshot from", plan.digest());
         assertThat(discord.violations()).isEmpty();
     }
 
@@ -57,7 +57,7 @@ final class UnreadCardsTest {
                         .filter("card"::equals)
                         .isPresent());
         assertThat(discord.messages(plan.channel()).stream().map(FakeDiscord::readsWithoutEmbeds))
-                .anyMatch(text -> text.startsWith("**Waiting for approval") && text.contains(plan.digest()));
+                .anyMatch(text -> text.startsWith("**Replace member") && text.contains(plan.digest()));
         approves(plan);
         trial.scene().awaits(plan, RunState.DONE);
         assertThat(discord.violations()).isEmpty();

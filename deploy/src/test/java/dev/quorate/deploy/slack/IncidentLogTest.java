@@ -49,8 +49,9 @@ final class IncidentLogTest {
 
         assertThat(card(plan, "Stopped before step 7"))
                 .contains(
-                        "2 of 2 voters healthy, one more failure stops the cluster",
-                        "Write a temporary drop-in",
+                        "2 of 2 up, can lose 0",
+                        "One more failure stops the cluster.",
+                        "6 Write its settings",
                         "Steps 1 to 3 stay")
                 .doesNotContain("planned there", "Warning", "is down");
         assertThat(message("Stopped:")).contains("<@" + SlackPeople.ALICE.id() + ">");
@@ -59,9 +60,8 @@ final class IncidentLogTest {
         stage.presses(SlackPeople.BOB, plan, Verb.ABORT);
 
         assertThat(card(plan, "given up"))
-                .contains(
-                        "3. [done] Remove member", "10. [not run] Promote the learner on 10.0.1.2 to voter (changing)")
-                .doesNotContain("1 may fail", "undo:");
+                .contains("3 Remove the member (no way back) ✅", "10 Promote (not run)")
+                .doesNotContain("can lose 1", "undo:");
         assertThat(message("Left to do").lines().findFirst().orElseThrow())
                 .contains("Failed: ", "Left to do: 10.0.1.2 is no longer a member", "add member");
 

@@ -41,7 +41,7 @@ final class UnreadPlansTest {
 
         Waiting.until("a new card", TIMEOUT, () -> !card(plan).equals(plan.card()));
         stage.awaitWhole(plan);
-        assertThat(stage.slack().transcript(plan.channel())).contains("Waiting for approval: replace member 10.0.1.2");
+        assertThat(stage.slack().transcript(plan.channel())).contains("Replace member 10.0.1.2");
         types(SlackPeople.CAROL, plan, "");
         Waiting.until("the permit", TIMEOUT, () -> stage.scene().state(plan) != RunState.WAITING);
         assertThat(stage.slack().violations()).isEmpty();

@@ -1,28 +1,52 @@
 package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.layout.CardView;
+import dev.quorate.core.layout.Choices;
+import dev.quorate.core.layout.Phase;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.notice.CardText;
 import dev.quorate.core.plan.Commands;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Step;
+import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /// A card as JSON. A room first gets the whole card as `plan`, and after that only the changes as `card`.
 record CardJson(Card card, NoticeJson line) {
     ObjectNode plan() {
-        return asked(described(fields("plan", CardText.of(card)))).node();
+        return asked(described(fields("plan", text()))).node();
     }
 
     /// Returns only the plan. A preview has no run and needs no approval, so the request's fields are null.
     ObjectNode preview(String text) {
         var digest = card.request().plan().digest().hex();
-        return described(line.fields("plan", digest, "", 0, "", text))
+        return described(line.fields(
+                        "plan",
+                        digest,
+                        "",
+                        0,
+                        "",
+                        CardView.whole(card).asPreview().text() + "\n\n" + text))
                 .with("expires", "")
                 .with("needs", "")
                 .node();
+    }
+
+    /// The card ends with what to type, because a terminal has no buttons.
+    private String text() {
+        var plan = card.request().plan();
+        var brief = plan.digest().brief();
+        var choices = card.state() == RunState.WAITING
+                ? "Say: " + Ruling.approval(card.request(), card.votes()) + " | deny " + brief
+                        + " because ... | withdraw " + brief
+                : Choices.inWords(card).plain();
+        return (CardView.whole(card).text() + "\n\nplan " + brief + " was made from the cluster as it was at "
+                        + Utc.clock(plan.observedAt()) + ".\n" + choices)
+                .stripTrailing();
     }
 
     private Fields described(Fields fields) {
@@ -75,15 +99,17 @@ record CardJson(Card card, NoticeJson line) {
     }
 
     private String news() {
-        return "plan " + card.request().plan().digest().brief() + " is "
-                + card.state().word() + (card.last().isEmpty() ? "" : ": " + card.last());
+        return "plan " + card.request().plan().digest().brief() + " is " + card.word()
+                + (card.last().isEmpty() ? "" : ": " + card.last());
     }
 
     private List<ObjectNode> steps() {
         var plan = card.request().plan();
         var forecast = plan.forecast();
-        return IntStream.rangeClosed(1, plan.steps().size())
-                .mapToObj(number -> step(plan.step(number), forecast.row(number)))
+        return Phase.of(plan).stream()
+                .flatMap(phase -> IntStream.rangeClosed(phase.first(), phase.last())
+                        .mapToObj(number ->
+                                step(plan.step(number), forecast.row(number)).put("phase", phase.title())))
                 .toList();
     }
 

@@ -5,6 +5,9 @@ import java.util.Set;
 
 /// A line of a room as the client received it. An absent field reads as an empty string, or as 0 for a number.
 record ChatLine(JsonNode json) {
+    /// The field with what a thread shows in place of this line. It is part of the protocol only, not of `--json`.
+    static final String BRIEF = "brief";
+
     private static final Set<String> OVER_BADLY = Set.of("failed", "denied", "expired", "void");
     private static final Set<String> WANTS_SOMEBODY = Set.of("needs-person", "stopped");
 

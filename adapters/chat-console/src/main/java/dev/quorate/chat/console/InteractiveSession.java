@@ -25,7 +25,7 @@ final class InteractiveSession {
     InteractiveSession(ClientOptions options, Terminal terminal) {
         this.options = options;
         this.prompt = new Prompt(terminal, options.history());
-        this.transcript = new Transcript(new LineColors(options.color() && prompt.isAnsiTerminal()));
+        this.transcript = new Transcript(new LineColors(options.color() && prompt.isAnsiTerminal()), options.journal());
     }
 
     static int onThisTerminal(ClientOptions options) throws BotUnreachable {

@@ -16,9 +16,12 @@ record LineColors(boolean on) {
                 : lines.stream().map(text -> code + text + "\u001b[0m").toList();
     }
 
+    String bold(String text) {
+        return on ? "\u001b[1m" + text + "\u001b[0m" : text;
+    }
+
     private static String code(ChatLine line) {
         return switch (line.kind()) {
-            case "plan" -> "\u001b[1m";
             case "journal" -> "\u001b[2m";
             case "refusal", "error" -> "\u001b[31m";
             default -> GOOD.contains(line.state()) ? "\u001b[32m" : BAD.contains(line.state()) ? "\u001b[31m" : "";

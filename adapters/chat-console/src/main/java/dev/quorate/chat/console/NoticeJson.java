@@ -35,6 +35,10 @@ record NoticeJson(Instant at, Place place) {
             case Notice.Answered(var text, _) ->
                 List.of(fields("answer", "", "", 0, "", text).node());
             case Notice.Offered(var text, _) -> of(new Notice.Answered(text), first);
+            case Notice.Abridged(var whole, var brief) ->
+                of(whole, first).stream()
+                        .map(line -> line.put(ChatLine.BRIEF, brief))
+                        .toList();
             case Notice.Timed(var answer, _) -> of(answer, first);
             case Notice.AlreadyAsked(var card) ->
                 List.of(new CardJson(card, this).plan().put("text", notice.text()));

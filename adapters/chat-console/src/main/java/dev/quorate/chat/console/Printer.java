@@ -19,7 +19,7 @@ final class Printer implements AutoCloseable {
         this.out = out;
         this.json = options.json();
         this.counts = options.terminal() && !options.json();
-        this.transcript = new Transcript(new LineColors(options.color()));
+        this.transcript = new Transcript(new LineColors(options.color()), options.journal());
     }
 
     void print(ChatLine line) {
@@ -58,11 +58,11 @@ final class Printer implements AutoCloseable {
         clear();
     }
 
-    /// Removes the line number, which matters only to the protocol between bot and client.
+    /// Removes the line number and the brief text, which matter only to the protocol between bot and client.
     private static ObjectNode withoutNumber(ChatLine line) {
         var shown = Wire.object();
         line.json().properties().forEach(field -> {
-            if (!field.getKey().equals("seq")) {
+            if (!field.getKey().equals("seq") && !field.getKey().equals(ChatLine.BRIEF)) {
                 shown.set(field.getKey(), field.getValue());
             }
         });

@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.layout.Symbols;
 import dev.quorate.core.notice.Escaped;
 import java.util.HashMap;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class RunningStep {
         }
     }
 
-    /// `step 3 of 9: Remove member 1609b5a3a078c227, 12 s`; empty while nothing runs.
+    /// `[##--------] Take out 10.0.1.2, step 3 of 9: Remove the member, 12 s`; empty while nothing runs.
     Optional<String> words(long now) {
         var at = started;
         if (at == null) {
@@ -70,7 +71,9 @@ final class RunningStep {
         }
         var steps = plan.json().path("steps");
         var title = Escaped.text(steps.path(at.step() - 1).path("title").asText(""));
-        return Optional.of("step " + at.step() + " of " + steps.size() + ": " + title + ", " + seconds + " s" + news());
+        var phase = Escaped.text(steps.path(at.step() - 1).path("phase").asText(""));
+        return Optional.of("[" + Symbols.plain(Symbols.bar(at.step() - 1, steps.size())) + "] " + phase + ", step "
+                + at.step() + " of " + steps.size() + ": " + title + ", " + seconds + " s" + news());
     }
 
     /// Returns the card's text if it changed, without the plan and state at its start.

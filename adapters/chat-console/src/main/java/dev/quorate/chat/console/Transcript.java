@@ -1,39 +1,107 @@
 package dev.quorate.chat.console;
 
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.layout.Symbols;
 import dev.quorate.core.notice.Escaped;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Formats a room's lines for people: the time, then the text, which begins with the state. A host's output is
 /// prefixed with `|`. A card is shown only once, because a terminal cannot edit what has scrolled away.
+///
+/// A run gets the same few lines as in a thread, unless the whole journal is asked for.
 final class Transcript {
     private static final String MARGIN = " ".repeat("02:11:40 UTC ".length());
+    private static final int WIDTH = 100;
+    private static final int MOST_HELD = 5;
+
+    /// A row of a card: its label, then its text in a column.
+    private static final Pattern ROW = Pattern.compile("([^\\s\\d]\\S*(?: \\S+){0,5} {2,})(.*)");
 
     private final LineColors colors;
+    private final boolean journal;
 
-    Transcript(LineColors colors) {
+    /// The last lines of a host in the current step. They are printed if the run halts there.
+    private final Deque<ChatLine> held = new ArrayDeque<>();
+
+    Transcript(LineColors colors, boolean journal) {
         this.colors = colors;
+        this.journal = journal;
     }
 
     List<String> of(ChatLine line) {
+        if (journal) {
+            return shown(line, line.text("text"));
+        }
+        if (line.kind().equals("journal") && !line.run().isEmpty()) {
+            held.addLast(line);
+            if (held.size() > MOST_HELD) {
+                held.removeFirst();
+            }
+            return List.of();
+        }
+        var lines = new ArrayList<String>();
+        if (line.kind().equals("run")
+                || (line.kind().equals("step") && line.state().equals("verified"))) {
+            held.stream()
+                    .filter(host -> line.wantsSomebody() && host.run().equals(line.run()))
+                    .forEach(host -> lines.addAll(shown(host, host.text("text"))));
+            held.removeIf(host -> host.run().equals(line.run()));
+        }
+        if (!line.json().has(ChatLine.BRIEF)) {
+            lines.addAll(shown(line, line.text("text")));
+        } else if (!line.text(ChatLine.BRIEF).isEmpty()) {
+            lines.addAll(shown(line, line.text(ChatLine.BRIEF)));
+        }
+        return lines;
+    }
+
+    private List<String> shown(ChatLine line, String text) {
         return switch (line.kind()) {
             case "card" -> List.of();
-            case "plan" -> card(line);
-            case "journal" ->
-                stamped(line, "| " + line.text("host") + " " + line.text("unit") + ": " + line.text("text"));
-            case "said" -> stamped(line, line.text("who") + "> " + line.text("text"));
-            case "refusal", "error" -> stamped(line, line.kind() + ": " + line.text("text"));
-            default -> stamped(line, line.text("text"));
+            case "plan" -> card(line, text);
+            case "journal" -> stamped(line, "| " + line.text("host") + " " + line.text("unit") + ": " + text);
+            case "said" -> stamped(line, line.text("who") + "> " + text);
+            case "refusal", "error" -> stamped(line, line.kind() + ": " + text);
+            default -> stamped(line, text);
         };
     }
 
-    private List<String> card(ChatLine line) {
-        var lines = new ArrayList<>(Escaped.lines(line.text("text")));
-        lines.set(0, clock(line) + lines.getFirst());
-        return colors.all(line, lines);
+    /// A terminal without color may have no symbols either.
+    private List<String> card(ChatLine line, String text) {
+        var rows = Escaped.lines(colors.on() ? text : Symbols.plain(text));
+        var lines = new ArrayList<>(List.of(clock(line) + colors.bold(rows.getFirst())));
+        rows.stream().skip(1).map(this::row).forEach(lines::addAll);
+        return lines;
+    }
+
+    /// Wraps a row in its column: between steps where it has them, or else between words. Commands stay whole.
+    private List<String> row(String text) {
+        var row = ROW.matcher(text);
+        if (!row.matches()) {
+            return List.of(text);
+        }
+        var indent = " ".repeat(Symbols.plain(row.group(1)).length());
+        var between = row.group(2).contains("   ") ? "   " : " ";
+        var lines = new ArrayList<>(List.of(""));
+        for (var piece : row.group(2).split(between, -1)) {
+            var last = lines.getLast();
+            var isInCommand = last.chars().filter(c -> c == '`').count() % 2 == 1;
+            if (last.isEmpty() || isInCommand || (indent + last + between + piece).length() <= WIDTH) {
+                lines.set(lines.size() - 1, last.isEmpty() ? piece : last + between + piece);
+            } else {
+                lines.add(piece);
+            }
+        }
+        var first = colors.bold(row.group(1)) + lines.getFirst();
+        lines.replaceAll(indent::concat);
+        lines.set(0, first);
+        return lines;
     }
 
     private List<String> stamped(ChatLine line, String text) {

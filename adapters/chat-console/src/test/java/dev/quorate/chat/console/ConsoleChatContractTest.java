@@ -34,7 +34,7 @@ final class ConsoleChatContractTest extends ChatContract {
     /// Completion is answered after the backlog, so its answer marks the end.
     @Override
     protected List<String> lines(String room) {
-        var transcript = new Transcript(new LineColors(false));
+        var transcript = new Transcript(new LineColors(false), false);
         var lines = new ArrayList<String>();
         try (var rawClient = fixture.rawClient().in(room.substring(room.indexOf(':') + 1))) {
             rawClient.send("{\"complete\":\"\"}");

@@ -26,6 +26,7 @@ final class ConsoleClientTest {
     Path directory;
 
     private String typed = "";
+    private boolean journal;
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
@@ -60,21 +61,24 @@ final class ConsoleClientTest {
     }
 
     @Test
-    void a_run_is_told_from_the_plan_to_its_end() throws Exception {
+    void with_the_journal_a_run_is_told_from_the_plan_to_its_end() throws Exception {
+        journal = true;
         try (var _ = lodge().on(
                         "replace member 10.0.1.2",
                         Samples.card(RunState.WAITING),
                         Samples.voted("bob", true),
                         Samples.card(RunState.RUNNING, "bob", "carol"),
                         Samples.changed(RunState.RUNNING),
-                        Samples.step(1, Notice.StepState.STARTED),
+                        new Notice.Abridged(Samples.step(1, Notice.StepState.STARTED), ""),
                         Samples.journal("raft: stopped", "closed"),
                         Samples.step(1, Notice.StepState.VERIFIED),
                         Samples.changed(RunState.DONE))) {
             assertThat(said("replace member 10.0.1.2")).isEqualTo(0);
             assertThat(out())
-                    .startsWith("02:11:40 UTC plan " + Samples.PLAN)
-                    .containsOnlyOnce("Stop and mask etcd2.service on 10.0.1.2")
+                    .startsWith(
+                            "02:11:40 UTC Replace member 10.0.1.2 in prod-eu   Needs 2 approvals, until 02:26:40 UTC\n")
+                    .containsOnlyOnce("1 Stop etcd")
+                    .contains("\nNow    2 of 3 up, can lose 0\n", "\nSay: approve " + Samples.PLAN)
                     .endsWith("""
                         02:11:40 UTC bob said yes to PLAN.
                         02:11:40 UTC running: plan PLAN
@@ -85,6 +89,40 @@ final class ConsoleClientTest {
                         02:11:40 UTC done: plan PLAN
                         """.replace("PLAN", Samples.PLAN));
         }
+    }
+
+    @Test
+    void a_run_gets_the_lines_of_a_thread_and_a_halt_the_last_lines_of_its_host() throws Exception {
+        try (var _ = halting()) {
+            assertThat(said("retry")).isEqualTo(4);
+            assertThat(out()).isEqualTo("""
+                02:11:40 UTC step 1 in short
+                02:11:40 UTC | 10.0.1.2 etcd2.service: bind: address already in use
+                02:11:40 UTC needs-person: plan PLAN
+                """.replace("PLAN", Samples.PLAN));
+        }
+    }
+
+    @Test
+    void json_has_every_line_in_full() throws Exception {
+        try (var _ = halting()) {
+            assertThat(run(options("retry", true, false, Optional.empty()))).isEqualTo(4);
+            assertThat(out())
+                    .hasLineCount(6)
+                    .contains("started: step 1", "raft: stopped", "verified: step 1")
+                    .doesNotContain("brief", "in short");
+        }
+    }
+
+    private ConsoleFixture halting() throws CannotListen {
+        return lodge().on(
+                        "retry",
+                        new Notice.Abridged(Samples.step(1, Notice.StepState.STARTED), ""),
+                        Samples.journal("raft: stopped"),
+                        new Notice.Abridged(Samples.step(1, Notice.StepState.VERIFIED), "step 1 in short"),
+                        new Notice.Abridged(Samples.step(2, Notice.StepState.STARTED), ""),
+                        Samples.journal("bind: address already in use"),
+                        Samples.changed(RunState.NEEDS_PERSON));
     }
 
     @Test
@@ -234,6 +272,7 @@ final class ConsoleClientTest {
                 options.command(),
                 false,
                 false,
+                false,
                 Optional.empty(),
                 false,
                 false,
@@ -247,7 +286,7 @@ final class ConsoleClientTest {
 
     @Test
     void colors_and_hostile_lines_do_not_mix() throws Exception {
-        var colors = new Transcript(new LineColors(true));
+        var colors = new Transcript(new LineColors(true), true);
         var line =
                 Wire.object().put("kind", "journal").put("host", "h\u001b[2J").put("text", "a\rb\u202e");
         assertThat(colors.of(new ChatLine(line)))
@@ -296,6 +335,7 @@ final class ConsoleClientTest {
                 Optional.empty(),
                 Optional.of(command),
                 json,
+                journal,
                 noWait,
                 timeout,
                 false,
@@ -311,6 +351,7 @@ final class ConsoleClientTest {
                 as,
                 options.command(),
                 options.json(),
+                options.journal(),
                 options.noWait(),
                 options.timeout(),
                 options.terminal(),

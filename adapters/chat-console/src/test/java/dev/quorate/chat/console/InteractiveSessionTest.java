@@ -134,6 +134,7 @@ final class InteractiveSessionTest {
                 Optional.empty(),
                 false,
                 false,
+                false,
                 Optional.empty(),
                 true,
                 color,

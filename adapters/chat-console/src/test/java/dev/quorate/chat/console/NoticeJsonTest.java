@@ -46,7 +46,7 @@ final class NoticeJsonTest {
                         .filter(kind -> samples().values().stream().noneMatch(kind::isInstance))
                         .map(Class::getSimpleName))
                 .as("those that are written as another kind")
-                .containsExactlyInAnyOrder("Offered", "AlreadyAsked", "Timed");
+                .containsExactlyInAnyOrder("Offered", "AlreadyAsked", "Timed", "Abridged");
     }
 
     private static Map<String, Notice> samples() {

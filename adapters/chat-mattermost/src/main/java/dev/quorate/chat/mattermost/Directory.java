@@ -28,7 +28,9 @@ public final class Directory implements AutoCloseable {
         return refusalFor(
                 "channels/" + channel,
                 "this channel",
-                found -> found.path("shared").asBoolean() ? "This channel is shared with another server." : "");
+                found -> found.path("delete_at").asLong(0) != 0
+                        ? "This channel is archived."
+                        : found.path("shared").asBoolean() ? "This channel is shared with another server." : "");
     }
 
     Optional<Refusal> account(String user, String channel) {

@@ -4,70 +4,78 @@ import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.delivery.SheetRendering;
 import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.CardFooter;
+import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Choices;
-import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.PlanFacts;
 import dev.quorate.core.layout.Sheet;
-import dev.quorate.core.layout.StepLines;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Renders notices as Mattermost Markdown. A card lists the commands to type, because Mattermost does not sign clicks.
 final class MarkdownRendering extends SheetRendering<Message> {
     /// A post holds 16,383 characters. The rest is for 30 mentions.
     private static final int LONGEST = 14_000;
-    private static final Pattern MARKUP = Pattern.compile("[\\\\`*_\\[\\]<>#|~$&!=+]|^-|:(?=[\\p{Alpha}\\p{Punct}])");
+    /// Reserved for the title, the commands to type and the small print.
+    private static final int FURNITURE = 2_000;
+
+    /// The signs that every client of Mattermost shows without the backslash before them.
+    private static final Pattern ESCAPABLE = Pattern.compile("[`*_\\[\\]>#|~]|^[-+]|(?<=^\\d{1,9})\\.(?= )");
+
+    /// The web and desktop clients know no escape for these: a backslash, the start of a tag, of an entity, of a
+    /// formula
+    /// and of an emoji's name, and a line that would make a heading of the one above. They are written as entities.
+    private static final Pattern UNESCAPABLE = Pattern.compile("[\\\\<$]|&(?=#?\\w+;)|:(?=[\\p{Alpha}\\p{Punct}])|^=");
+
+    private static final Pattern MARKUP = Pattern.compile("(" + ESCAPABLE + ")|" + UNESCAPABLE);
 
     @Override
     public Message card(Card card) {
-        return card(card, Headline.of(card), Choices.inWords(card));
+        return card(card, view(card), Choices.inWords(card));
     }
 
-    private static Message card(Card card, String title, Line next) {
+    private static Message card(Card card, CardView view, Line next) {
+        var top = new ArrayList<>(List.of(Line.bold(view.title()).within(200)));
+        top.addAll(view.top());
         var end = List.of(next, Line.of(CardFooter.of(card, false)));
         return new Message(
-                String.join("\n\n", head(card, title), text(steps(card).lines()), text(end)), List.of());
+                Stream.of(top, view.bottom(), end)
+                        .map(lines -> text(lines).strip())
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("\n\n")),
+                List.of());
     }
 
     @Override
     protected Message preview(Card card) {
-        return card(card, "Whole plan: " + card.request().plan().title(), Line.of(""));
+        return card(card, view(card).asPreview(), Line.of(""));
     }
 
     @Override
     public boolean showsAll(Card card) {
-        return steps(card).hidden() == 0;
+        return view(card).showsAll();
     }
 
-    private static String head(Card card, String title) {
-        var lines = new ArrayList<>(List.of(Line.bold(title).within(200)));
-        lines.addAll(PlanFacts.soFar(card));
-        lines.addAll(PlanFacts.of(card));
-        var shown = text(lines);
-        return shown.length() < LONGEST * 2 / 3
-                ? shown
-                : text(lines.stream().map(line -> line.within(120)).toList());
-    }
-
-    private static StepLines steps(Card card) {
-        var room = LONGEST - 1_000 - head(card, Headline.of(card)).length();
-        return StepLines.of(card, room, room, line -> markdown(line).length());
+    private static CardView view(Card card) {
+        var room = LONGEST - FURNITURE;
+        return CardView.of(
+                card, new CardView.Space(room, room, line -> markdown(line).length()));
     }
 
     @Override
     protected Rendered<Message> sheet(Function<Budget, Sheet> within, boolean silent) {
         var roomy = rendered(within.apply(new Budget(10_000, 2_800, 2_600)));
-        // Markup makes a text up to four times as long, and a sheet has up to four lines.
+        // Markup makes a text up to five times as long, and a sheet has up to four lines.
         return roomy.message().markdown().length() < LONGEST
                 ? roomy
-                : rendered(within.apply(new Budget(3_000, 800, 2_600)));
+                : rendered(within.apply(new Budget(2_600, 650, 2_600)));
     }
 
     private static Rendered<Message> rendered(Sheet sheet) {
@@ -106,6 +114,10 @@ final class MarkdownRendering extends SheetRendering<Message> {
 
     /// Escapes text. The server detects a mention even after a backslash, so `@` is spelled out.
     private static String escaped(String text) {
-        return MARKUP.matcher(Escaped.defused(text)).replaceAll("\\\\$0");
+        return MARKUP.matcher(Escaped.defused(text))
+                .replaceAll(sign -> Matcher.quoteReplacement(
+                        sign.group(1) != null
+                                ? "\\" + sign.group()
+                                : "&#" + (int) sign.group().charAt(0) + ";"));
     }
 }

@@ -9,11 +9,12 @@ import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.plan.Plan;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 
 class MarkdownRenderingTest extends RenderingContract<Message> {
-    /// A fenced block, an escaped sign, or a span of code: whichever begins first, as CommonMark reads them.
+    /// A fenced block, an escape that all clients know, an entity, or a span of code: whichever begins first.
     private static final Pattern LITERAL =
-            Pattern.compile("(?ms)^```\n.*?^ {0,3}`{3,} *$|\\\\\\p{Punct}|`[^`\n]+`(?!`)");
+            Pattern.compile("(?ms)^```\n.*?^ {0,3}`{3,} *$|\\\\[`*_\\[\\]>#|~+.-]|&#\\d\\d;|`[^`\n]+`(?!`)");
 
     @Override
     protected Rendering<Message> rendering() {
@@ -33,8 +34,15 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
     @Override
     protected void isSafe(Message message) {
         assertThat(message.markdown()).hasSizeLessThan(14_400);
-        var live = LITERAL.matcher(message.markdown())
-                .replaceAll(found -> found.group().equals("\\@") ? "@" : " ");
-        assertThat(live.replace("**", "")).doesNotContainPattern("[@`*_\\[<>#|~$&]|://|www\\.");
+        var live = LITERAL.matcher(message.markdown()).replaceAll(" ");
+        assertThat(live.replace("**", "")).doesNotContainPattern("[@`*_\\[<>#|~$\\\\]|&\\w+;|://|www\\.");
+    }
+
+    @Test
+    void a_backslash_stands_only_before_signs_that_the_web_client_can_unescape() {
+        assertThat(rendering()
+                        .words("UUID=12-ab a<b R&D &lt; $HOME C:\\etc x:y 02:11 *b*")
+                        .markdown())
+                .isEqualTo("UUID=12-ab a&#60;b R&D &#38;lt; &#36;HOME C&#58;&#92;etc x&#58;y 02:11 \\*b\\*");
     }
 }

@@ -47,7 +47,8 @@ final class Payloads {
         if (!message.isUsingComponentsV2()) {
             body.putArray("components").addObject().put("type", TEXT).put("content", message.getContent());
         }
-        return body.putNull("content").putNull("embeds").put("flags", MessageFlag.IS_COMPONENTS_V2.getValue());
+        body.putArray("embeds");
+        return body.putNull("content").put("flags", MessageFlag.IS_COMPONENTS_V2.getValue());
     }
 
     static ObjectNode whisper(MessageCreateData message) {

@@ -11,8 +11,7 @@ final class MessageLimits {
     /// Discord allows 4,000 for all texts in a message's components. The sender adds to these too.
     static final int COMPONENTS = 3_800;
     static final int TITLE = 250;
-    /// Limits the facts of a card, so that its steps fit.
-    static final int FACTS = 1_900;
+
     static final int SMALL_PRINT = 300;
     /// The length of the line that names the file with a plan.
     static final int FILE = 100;

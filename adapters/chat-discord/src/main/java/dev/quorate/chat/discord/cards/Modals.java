@@ -1,9 +1,9 @@
 package dev.quorate.chat.discord.cards;
 
 import dev.quorate.core.layout.ButtonId;
+import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Choices;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.PlanFacts;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public final class Modals {
                 .findFirst()
                 .orElse(ButtonId.APPROVE);
         var parts = new ArrayList<ModalTopLevelComponent>();
-        parts.add(text(said(card, button, whole)));
+        parts.add(text(said(card, whole)));
         if (!whole) {
             parts.add(reading(card));
         }
@@ -59,7 +59,7 @@ public final class Modals {
                 ButtonId.DENY,
                 "Deny plan",
                 List.of(
-                        text(said(card, ButtonId.DENY, true)),
+                        text(said(card, true)),
                         reason("Why do you deny it?", "Everybody in the channel sees this.", true)));
     }
 
@@ -88,10 +88,10 @@ public final class Modals {
         return typed.strip().equalsIgnoreCase(WORD);
     }
 
-    private static List<Line> said(Card card, ButtonId button, boolean whole) {
+    private static List<Line> said(Card card, boolean whole) {
         var lines = new ArrayList<Line>();
-        lines.add(Line.bold(Choices.meant(card, button)));
-        lines.addAll(PlanFacts.risk(card).subList(1, PlanFacts.risk(card).size()));
+        lines.add(Line.bold(Choices.named(card)));
+        lines.addAll(CardView.stakes(card));
         if (!whole) {
             lines.add(Line.bold("The card does not show all of it.")
                     .and(" Read ")

@@ -3,6 +3,7 @@ package dev.quorate.chat.discord.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
@@ -40,7 +41,7 @@ final class CardMessageTest {
     @TestFactory
     Stream<DynamicTest> the_state_comes_first() {
         var words = Map.of(
-                "waiting", "Waiting for approval: replace member 10.0.1.2 in prod-eu",
+                "waiting", "Replace member 10.0.1.2 in prod-eu",
                 "running", "Running step 4 of 14: replace",
                 "taking-back", "Taking back step 5 of 14: replace",
                 "stopped", "Stopped before step 4 of 14: replace",
@@ -59,15 +60,15 @@ final class CardMessageTest {
         for (var card : cards().values()) {
             var json = RenderedJson.of(CardMessage.of(card));
             assertThat(json.path("embeds")).isEmpty();
-            assertThat(read(CardMessage.of(card)).contains("Quorum during: at worst"))
+            assertThat(read(CardMessage.of(card)).contains("After: "))
                     .as("a forecast")
                     .isEqualTo(card.state() == RunState.WAITING);
         }
         assertThat(read(message("waiting")))
                 .contains(
-                        "Risk: destructive, at least one step cannot be undone.",
-                        "Quorum during: at worst, in step 1, 2 of 3 voters healthy, 2 needed, none may fail.",
-                        "14. Verify that 10.0.1.2 will rejoin after a restart",
+                        "Step 3 cannot be undone.",
+                        "2 of 3 up, can lose 0",
+                        "14 Verify what the next restart on 10.0.1.2 would do",
                         Scenes.replace().digest().hex());
     }
 
@@ -100,7 +101,7 @@ final class CardMessageTest {
                         .digest()
                         .equals(Scenes.replace().digest().hex()))
                 .extracting(button -> button.path("label").asText())
-                .containsExactly("Approve plan", "Deny plan", "Show plan", "Re-check cluster");
+                .containsExactly("Approve", "Deny", "Show commands", "Re-check cluster");
     }
 
     @Test
@@ -117,16 +118,14 @@ final class CardMessageTest {
             var card = Scenes.waiting(plan, Scenes.TWO);
             var shown = read(CardMessage.of(card));
             assertThat(CardMessage.showsAll(card)).isTrue();
-            for (var number = 1; number <= plan.steps().size(); number++) {
-                assertThat(shown).contains(number + ". " + plan.step(number).title());
-            }
+            CardView.whole(card).bottom().forEach(line -> assertThat(shown).contains(line.plain()));
             assertThat(shown).contains(plan.digest().hex());
         }
     }
 
     @Test
     void a_step_without_a_way_back_says_so() {
-        assertThat(read(message("waiting"))).contains("NO WAY BACK: a removed member can only rejoin as a new one");
+        assertThat(read(message("waiting"))).contains("3 Remove the member (no way back)");
     }
 
     @Test
@@ -146,7 +145,7 @@ final class CardMessageTest {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
             var message = CardMessage.of(card);
             Measure.isWithinLimits(message);
-            var last = read(message).contains((steps + 1) + ". Remove member");
+            var last = read(message).contains((steps + 1) + " Remove the member");
             assertThat(last).as("%s steps", steps).isEqualTo(CardMessage.showsAll(card));
             assertThat(rows(card).getFirst()).startsWith(last ? "approve-in-words " : "approve-after-reading ");
         }

@@ -23,7 +23,7 @@ final class ModalsTest {
         var modal = Modals.approval(REPLACE);
         golden("modal-approve", modal);
         assertThat(modal.getTitle()).isEqualTo("Approve plan " + brief(REPLACE) + "?");
-        assertThat(text(modal)).contains("Cluster prod-eu", brief(REPLACE), "Risk: destructive", "none may fail");
+        assertThat(text(modal)).contains("Cluster prod-eu", brief(REPLACE), "Step 3 cannot be undone", "can lose 0");
         assertThat(inputs(modal)).containsExactly("reason?");
     }
 

@@ -3,16 +3,14 @@ package dev.quorate.chat.slack.cards;
 import com.slack.api.model.block.DividerBlock;
 import com.slack.api.model.block.LayoutBlock;
 import dev.quorate.core.layout.CardFooter;
+import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.PlanFacts;
-import dev.quorate.core.layout.StepLines;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Renders a run's card: its state, the risk, who and until when, the steps, the votes, and the buttons of that state.
+/// Renders a `CardView` as blocks, with the buttons of the run's state.
 /// The card is edited in place, always with its blocks, because editing only the text would leave the old buttons
 /// visible.
 public final class CardMessage {
@@ -22,48 +20,39 @@ public final class CardMessage {
     private CardMessage() {}
 
     public static Message of(Card card) {
-        var steps = steps(card);
-        return message(card, Headline.of(card), steps, Buttons.of(card, steps.hidden() == 0));
+        var view = view(card);
+        return message(card, view, Buttons.of(card, view.showsAll()));
     }
 
     /// Renders the card of a plan that nobody is asked to approve.
     static Message preview(Card card) {
-        var steps = steps(card);
-        return message(
-                card, "Plan only, nobody is asked: " + card.request().plan().title(), steps, List.of());
+        return message(card, view(card).asPreview(), List.of());
     }
 
     /// Checks whether the card shows every step and note of the plan. If not, only people who have seen the whole plan
     /// can approve it.
     public static boolean showsAll(Card card) {
-        return steps(card).hidden() == 0;
+        return view(card).showsAll();
     }
 
-    private static Message message(Card card, String header, StepLines steps, List<LayoutBlock> buttons) {
-        var facts = PlanFacts.of(card);
-        var soFar = PlanFacts.soFar(card);
+    private static Message message(Card card, CardView view, List<LayoutBlock> buttons) {
         var blocks = new ArrayList<LayoutBlock>();
-        blocks.add(BlockWriter.header(header));
-        if (card.state() != RunState.WAITING) {
-            blocks.addAll(BlockWriter.lines(soFar));
+        blocks.add(BlockWriter.header(view.title()));
+        blocks.addAll(BlockWriter.lines(view.top()));
+        if (!view.bottom().isEmpty()) {
+            blocks.add(DividerBlock.builder().build());
+            blocks.addAll(BlockWriter.lines(view.bottom()));
         }
-        blocks.addAll(BlockWriter.lines(facts));
-        blocks.add(DividerBlock.builder().build());
-        blocks.addAll(BlockWriter.lines(steps.lines()));
-        if (card.state() == RunState.WAITING) {
-            blocks.addAll(BlockWriter.lines(soFar));
-        }
-        blocks.add(BlockWriter.small(CardFooter.of(card, steps.hidden() == 0)));
         blocks.addAll(buttons);
+        blocks.add(BlockWriter.small(CardFooter.of(card, view.showsAll() && !buttons.isEmpty())));
         var text = new ArrayList<>(List.of(Line.of(Headline.brief(card)), Line.of(Headline.state(card) + ".")));
-        text.addAll(soFar);
-        text.addAll(facts);
-        text.addAll(steps.lines());
+        text.addAll(view.top());
+        text.addAll(view.bottom());
         return new Message(BlockWriter.fallback(text), blocks);
     }
 
-    private static StepLines steps(Card card) {
-        var taken = FURNITURE + Line.characters(PlanFacts.of(card)) + Line.characters(PlanFacts.soFar(card));
-        return StepLines.of(card, MessageLimits.MESSAGE - taken, MessageLimits.BLOCK - 1);
+    private static CardView view(Card card) {
+        return CardView.of(
+                card, new CardView.Space(MessageLimits.MESSAGE - FURNITURE, MessageLimits.BLOCK - 1, Line::length));
     }
 }

@@ -7,9 +7,9 @@ import com.slack.api.model.view.View;
 import com.slack.api.model.view.ViewClose;
 import com.slack.api.model.view.ViewSubmit;
 import com.slack.api.model.view.ViewTitle;
+import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Choices;
 import dev.quorate.core.layout.Line;
-import dev.quorate.core.layout.PlanFacts;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class Modals {
                 .and(". Plan ")
                 .andCode(plan.digest().hex())
                 .and("."));
-        lines.addAll(PlanFacts.risk(card));
+        lines.addAll(CardView.stakes(card));
         return BlockWriter.lines(lines);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Scenes;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Ask;
@@ -40,7 +41,7 @@ final class CardMessageTest {
     @TestFactory
     Stream<DynamicTest> the_state_comes_first_in_the_header() {
         var words = Map.of(
-                "waiting", "Waiting for approval: replace member 10.0.1.2 in prod-eu",
+                "waiting", "Replace member 10.0.1.2 in prod-eu",
                 "running", "Running step 4 of 14: replace",
                 "taking-back", "Taking back step 5 of 14: replace",
                 "stopped", "Stopped before step 4 of 14: replace",
@@ -117,15 +118,13 @@ final class CardMessageTest {
             var card = Scenes.waiting(plan, Scenes.TWO);
             var shown = read(CardMessage.of(card));
             assertThat(CardMessage.showsAll(card)).isTrue();
-            for (var number = 1; number <= plan.steps().size(); number++) {
-                assertThat(shown).contains(number + ". " + plan.step(number).title());
-            }
+            CardView.whole(card).bottom().forEach(line -> assertThat(shown).contains(line.plain()));
         }
     }
 
     @Test
     void a_step_without_a_way_back_says_so() {
-        assertThat(read(message("waiting"))).contains("NO WAY BACK: a removed member can only rejoin as a new one");
+        assertThat(read(message("waiting"))).contains("3 Remove the member (no way back)");
     }
 
     @Test
@@ -143,7 +142,7 @@ final class CardMessageTest {
             var card = Scenes.waiting(Scenes.ofMany(steps), Scenes.TWO);
             var message = CardMessage.of(card);
             RenderedJson.isWithinLimits(message);
-            var last = read(message).contains((steps + 1) + ". Remove member");
+            var last = read(message).contains((steps + 1) + " Remove the member");
             assertThat(last).as("%s steps", steps).isEqualTo(CardMessage.showsAll(card));
             assertThat(actions(card).getFirst()).isEqualTo(last ? "approve-in-words" : "approve-after-reading");
         }

@@ -1,0 +1,228 @@
+package dev.quorate.core.layout;
+
+import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.run.RunState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+/// The rows at the top of a card, from which people decide.
+
+record CardFacts(Card card) {
+    static final String READY = "Ready: ";
+    static final String WHO = "Who";
+
+    private static final int MOST_VOTES = 6;
+
+    List<Row> rows() {
+        return switch (card.state()) {
+            case WAITING -> waiting();
+            case RUNNING, PAUSED, NEEDS_PERSON, STOPPED -> underWay();
+            case DONE, FAILED, DENIED, EXPIRED, VOID -> over();
+        };
+    }
+
+    /// Returns the line below the title: what the plan waits for, or how far it is.
+    Line status() {
+        if (card.state() == RunState.WAITING) {
+            var given = card.votes().stream()
+                    .filter(Vote.Yes.class::isInstance)
+                    .map(Vote::person)
+                    .distinct()
+                    .count();
+            var missing = Math.max(1, card.request().rule().approvals() - given);
+            return Line.of("Needs " + missing + (given > 0 ? " more" : "") + (missing == 1 ? " approval" : " approvals")
+                            + ", until ")
+                    .andTime(card.request().expires());
+        }
+        var steps = plan().steps().size();
+        if (card.state().underWay()) {
+            var at = Math.clamp(card.mark().step(), 1, steps);
+            var phases = Phase.of(plan());
+            var phase = phases.stream().filter(one -> one.has(at)).findFirst().orElseThrow();
+            var standing = card.mark().isBack() ? Math.min(card.verified(), at) : card.verified();
+            return Line.of(Symbols.bar(standing, steps) + " " + (card.mark().isBack() ? "Undoing phase " : "Phase ")
+                    + (phases.indexOf(phase) + 1) + " of " + phases.size() + ": " + phase.title());
+        }
+        return Line.of(
+                switch (card.state()) {
+                    case DONE -> Symbols.bar(steps, steps) + " All " + steps + " steps are done.";
+                    case FAILED -> "The plan did not finish.";
+                    case WAITING, RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DENIED, EXPIRED, VOID ->
+                        "Nothing was changed.";
+                });
+    }
+
+    /// Returns what can be lost and the members now and after, as a form repeats them before a vote.
+    List<Row> stakes() {
+        var rows = new ArrayList<Row>();
+        loss("will be").ifPresent(rows::add);
+        rows.addAll(risk());
+        return rows;
+    }
+
+    /// Returns the remark that begins with this prefix, without it.
+    Optional<String> remark(String prefix) {
+        return plan().remarks().stream()
+                .filter(remark -> remark.startsWith(prefix))
+                .findFirst()
+                .map(remark -> remark.substring(prefix.length()));
+    }
+
+    private List<Row> waiting() {
+        var rows = new ArrayList<Row>();
+        remark(Plan.MILDER)
+                .ifPresent(cure -> rows.add(new Row("Milder cure", Line.of("").andMarked(cure))));
+        loss("will be").ifPresent(rows::add);
+        rows.add(why(remark(Plan.CAUSE)));
+        rows.addAll(risk());
+        remark(READY).ifPresent(ready -> rows.add(new Row("Ready", Line.of("").andMarked(ready))));
+        rows.addAll(votes());
+        return rows;
+    }
+
+    private List<Row> risk() {
+        return List.of(
+                new Row("Risk", Line.of(new Stakes(plan()).risk())),
+                new Row("Now", Line.of(Symbols.members(plan().start()))),
+                new Row("After", Line.of(Symbols.members(after(plan().steps().size())))));
+    }
+
+    private List<Row> underWay() {
+        var rows = new ArrayList<Row>();
+        if (!card.mark().isBack()) {
+            loss("will be").ifPresent(rows::add);
+        }
+        members().ifPresent(rows::add);
+        var isFragile =
+                card.now().quorum().filter(seen -> seen.failureTolerance() == 0).isPresent();
+        rows.add(new Row(
+                "Risk",
+                Line.of((isFragile ? "One more failure stops the cluster. " : "") + new Stakes(plan()).undoing())));
+        latest().ifPresent(rows::add);
+        if (!card.now().abort().isEmpty()) {
+            var onward = card.state() == RunState.STOPPED
+                    ? "`resume` goes on with the next step. "
+                    : "`retry` looks again and repeats the step if needed. ";
+            rows.add(new Row("Choose", Line.of("").andMarked(onward + card.now().abort())));
+        }
+        rows.add(why(Optional.empty()));
+        rows.addAll(votes());
+        return rows;
+    }
+
+    private List<Row> over() {
+        var rows = new ArrayList<Row>();
+        if (card.state() == RunState.DONE) {
+            loss("are").ifPresent(rows::add);
+        }
+        if (card.state() == RunState.DONE || card.state() == RunState.FAILED) {
+            members().ifPresent(rows::add);
+        }
+        // The title or a vote already says how the others ended.
+        if (card.state() != RunState.DONE
+                && card.state() != RunState.EXPIRED
+                && Vote.denial(card.votes()).isEmpty()) {
+            latest().ifPresent(rows::add);
+        }
+        rows.add(why(Optional.empty()));
+        rows.addAll(votes());
+        return rows;
+    }
+
+    /// Returns who may decide now, and what they will be asked for. Empty if there is nothing to decide.
+    Optional<Row> deciders() {
+        var request = card.request();
+        var groups = request.rule().groups();
+        if (card.state() == RunState.WAITING) {
+            return Optional.of(new Row(
+                    WHO,
+                    Line.of("Anybody of " + groups + " but " + request.asker() + " may approve."
+                            + (Choices.wantsReason(card) ? " Give a reason." : "")
+                            + (request.rule().typeClusterName() ? " Type the cluster's name." : ""))));
+        }
+        return card.state().over()
+                        || (card.state() == RunState.RUNNING && card.now().stopping())
+                ? Optional.empty()
+                : Optional.of(new Row(
+                        WHO,
+                        Line.of(request.asker() + " and anybody of " + groups
+                                + (card.now().abort().isEmpty() ? " can stop it." : " can decide that."))));
+    }
+
+    private Optional<Row> loss(String verb) {
+        return new Stakes(plan()).loss(verb).map(loss -> new Row("Data loss", Line.of(loss)));
+    }
+
+    private Row why(Optional<String> cause) {
+        var asker = card.request().asker();
+        return new Row(
+                "Why",
+                Line.of("")
+                        .andMarked(cause.map(text -> text + (text.endsWith(".") ? " " : ". "))
+                                .orElse(""))
+                        .and(plan().ask()
+                                .reason()
+                                .map(why -> asker + ": \"" + why + "\"")
+                                .orElse(asker + " gave no reason.")));
+    }
+
+    /// Only the numbers of the last look are stored. Where they are as expected, the plan knows the members' order.
+    private Optional<Row> members() {
+        var expected = after(card.verified());
+        return card.now()
+                .quorum()
+                .map(seen -> !card.mark().isBack() && seen.equals(expected.quorum())
+                        ? Symbols.members(expected)
+                        : Symbols.members(seen))
+                .map(words -> new Row(card.state().over() ? "At the end" : "Now", Line.of(words)));
+    }
+
+    private Optional<Row> latest() {
+        return card.last().isBlank()
+                ? Optional.empty()
+                : Optional.of(new Row(
+                        "Latest",
+                        Line.of("")
+                                .andTime(card.updated())
+                                .and(" ")
+                                .andMarked(card.last().replace(card.now().abort(), ""))));
+    }
+
+    private List<Row> votes() {
+        var rows = new ArrayList<>(
+                card.votes().stream().limit(MOST_VOTES).map(CardFacts::vote).toList());
+        if (card.votes().size() > MOST_VOTES) {
+            rows.add(new Row("Votes", Line.of((card.votes().size() - MOST_VOTES) + " more are in the thread.")));
+        }
+        return rows;
+    }
+
+    private static Row vote(Vote vote) {
+        var who = Line.of(vote.person() + " at ");
+        return switch (vote) {
+            case Vote.Yes yes ->
+                new Row(
+                        "Approved",
+                        who.andTime(yes.at())
+                                .and(yes.reason()
+                                        .map(why -> ": \"" + why + "\"")
+                                        .orElse("")));
+            case Vote.No no -> new Row("Denied", who.andTime(no.at()).and(": \"" + no.reason() + "\""));
+        };
+    }
+
+    private Arithmetic after(int steps) {
+        var members = plan().start();
+        for (var step : plan().steps().stream().limit(steps).toList()) {
+            members = members.after(step.action().change());
+        }
+        return members;
+    }
+
+    private Plan plan() {
+        return card.request().plan();
+    }
+}

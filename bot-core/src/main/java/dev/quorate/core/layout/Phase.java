@@ -1,0 +1,139 @@
+package dev.quorate.core.layout;
+
+import dev.quorate.core.layout.StepLabel.Part;
+import dev.quorate.core.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Steps that follow each other and have one purpose. Phases are derived from the steps, so a plan that an earlier
+/// release stored has them too.
+///
+/// - `host`: the one host that all its steps work on, if there is one
+public record Phase(String name, Optional<String> host, int first, int last) {
+    private enum Purpose {
+        CHECK("Check"),
+        BACK_UP("Back up"),
+        HAND_OVER("Hand over"),
+        STOP("Stop"),
+        REPAIR("Repair"),
+        TAKE_OUT("Take out"),
+        ALONE("Start alone"),
+        RESTORE("Restore"),
+        JOIN("Join"),
+        START("Start"),
+        TIDY("Clean up"),
+        VERIFY("Verify");
+
+        private final String words;
+
+        Purpose(String words) {
+            this.words = words;
+        }
+    }
+
+    /// `host` tells two joins apart. It is empty where a phase may span hosts.
+    private record Aim(Purpose purpose, Optional<String> host) {
+        Aim(Purpose purpose) {
+            this(purpose, Optional.empty());
+        }
+    }
+
+    /// Returns the phases in order. Each step is in exactly one.
+    public static List<Phase> of(Plan plan) {
+        var labels = IntStream.rangeClosed(1, plan.steps().size())
+                .mapToObj(number -> StepLabel.of(plan, number))
+                .toList();
+        var aims = aims(labels);
+        var phases = new ArrayList<Phase>();
+        var from = 0;
+        for (var to = 1; to <= aims.size(); to++) {
+            if (to == aims.size() || !aims.get(to).equals(aims.get(from))) {
+                var aim = aims.get(from);
+                var host = aim.purpose() == Purpose.VERIFY ? Optional.<String>empty() : only(labels.subList(from, to));
+                phases.add(new Phase(name(plan, aim), host, from + 1, to));
+                from = to;
+            }
+        }
+        return phases;
+    }
+
+    public boolean has(int step) {
+        return first <= step && step <= last;
+    }
+
+    /// `Rejoin 10.0.1.2`.
+    public String title() {
+        return name + host.map(" "::concat).orElse("");
+    }
+
+    private static List<Aim> aims(List<StepLabel> labels) {
+        var aims = new ArrayList<Aim>();
+        var verifying = verifiesFrom(labels);
+        for (var at = 0; at < labels.size(); at++) {
+            var next = labels.stream()
+                    .skip(at)
+                    .filter(label -> label.part().namesPhase())
+                    .findFirst();
+            aims.add(
+                    at >= verifying
+                            ? new Aim(Purpose.VERIFY)
+                            : aim(labels.get(at), at == 0 ? Optional.empty() : Optional.of(aims.getLast()), next));
+        }
+        return aims;
+    }
+
+    /// Returns the index of the first look after the last step that changes a member.
+    private static int verifiesFrom(List<StepLabel> labels) {
+        var from = labels.size();
+        for (var at = labels.size() - 1; at >= 0; at--) {
+            var part = labels.get(at).part();
+            if (part == Part.LOOK) {
+                from = at;
+            } else if (part != Part.TIDY && part != Part.PREPARE) {
+                break;
+            }
+        }
+        return from;
+    }
+
+    /// `now` is the aim of the step before. `next` is the first step from here on that names a phase.
+    private static Aim aim(StepLabel step, Optional<Aim> now, Optional<StepLabel> next) {
+        var served = next.filter(later -> later.host().equals(step.host()))
+                .filter(later -> later.part() != Part.BACK_UP && later.part() != Part.RESTORE)
+                .map(later -> aim(later, Optional.empty(), Optional.empty()));
+        var going = now.filter(aim -> aim.host().equals(step.host()));
+        return switch (step.part()) {
+            case BACK_UP -> new Aim(Purpose.BACK_UP);
+            case REPAIR -> new Aim(Purpose.REPAIR);
+            case RESTORE -> new Aim(Purpose.RESTORE);
+            case TAKE_OUT -> new Aim(Purpose.TAKE_OUT, step.host());
+            case JOIN -> new Aim(Purpose.JOIN, step.host());
+            case ALONE -> new Aim(Purpose.ALONE, step.host());
+            case HAND_OVER ->
+                next.filter(later -> later.part() == Part.TAKE_OUT)
+                        .map(later -> new Aim(Purpose.TAKE_OUT, later.host()))
+                        .orElse(new Aim(Purpose.HAND_OVER));
+            case STOP -> going.or(() -> served).orElse(new Aim(Purpose.STOP));
+            case PREPARE -> served.or(() -> going).orElse(new Aim(Purpose.START));
+            case START -> going.orElse(new Aim(Purpose.START));
+            case TIDY -> now.orElse(new Aim(Purpose.TIDY));
+            case LOOK -> now.orElse(new Aim(Purpose.CHECK));
+        };
+    }
+
+    private static Optional<String> only(List<StepLabel> labels) {
+        var hosts = labels.stream()
+                .flatMap(label -> label.host().stream())
+                .distinct()
+                .toList();
+        return hosts.size() == 1 ? Optional.of(hosts.getFirst()) : Optional.empty();
+    }
+
+    private static String name(Plan plan, Aim aim) {
+        var wasMember = plan.start().seats().stream()
+                .anyMatch(seat -> aim.host().equals(Optional.of(seat.peerUrl().host())));
+        return aim.purpose() == Purpose.JOIN && wasMember ? "Rejoin" : aim.purpose().words;
+    }
+}

@@ -1,0 +1,125 @@
+package dev.quorate.core.layout;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Step;
+import java.util.Optional;
+/// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its proof, so
+/// they are neither stored nor hashed.
+///
+/// - `host`: where the step works, if the words do not say it
+
+record StepLabel(String words, Part part, Optional<String> host) {
+    /// The first five give a phase its name. The others belong to the phase around them.
+    enum Part {
+        BACK_UP,
+        TAKE_OUT,
+        JOIN,
+        ALONE,
+        RESTORE,
+        HAND_OVER,
+        REPAIR,
+        STOP,
+        PREPARE,
+        START,
+        TIDY,
+        LOOK;
+
+        boolean namesPhase() {
+            return compareTo(RESTORE) <= 0;
+        }
+    }
+
+    private static final String REMOVE_SETTINGS = "Remove the settings";
+
+    static StepLabel of(Plan plan, int number) {
+        var step = plan.step(number);
+        return switch (step.action()) {
+            case Action.Look _ -> look(step);
+            case Action.SaveSnapshot save ->
+                anywhere("Snapshot from " + save.endpoint().host(), Part.BACK_UP);
+            case Action.MoveLeader move -> anywhere("Make " + where(plan, move.to()) + " leader", Part.HAND_OVER);
+            case Action.RemoveMember(var member) -> at(where(plan, member), "Remove the member", Part.TAKE_OUT);
+            case Action.AddLearner(var url) -> at(url.host(), "Add a learner", Part.JOIN);
+            case Action.AddVoter(var url) -> at(url.host(), "Add a voter", Part.JOIN);
+            case Action.Promote(var url) -> at(url.host(), "Promote", Part.JOIN);
+            case Action.RemoveAdded(var url) -> at(url.host(), "Remove the new member", Part.TAKE_OUT);
+            case Action.UpdatePeerUrl update -> at(update.peerUrl().host(), "Set its peer URL", Part.TIDY);
+            case Action.DisarmCorrupt _ -> anywhere("Clear the alarm CORRUPT", Part.TIDY);
+            case Action.DisarmAlarms _ -> anywhere("Clear the alarms", Part.TIDY);
+            case Action.Fence on -> at(on, "Stop " + program(on.unit()), Part.STOP);
+            case Action.StopMember on -> at(on, "Stop " + program(on.unit()), Part.STOP);
+            case Action.Disable on -> at(on, "Disable at boot", Part.STOP);
+            case Action.SetAside on -> at(on, "Move its data aside", Part.STOP);
+            case Action.MoveManifest on -> at(on, "Move a manifest", Part.STOP);
+            case Action.CopyData on -> at(on, "Copy its data", Part.BACK_UP);
+            case Action.BackUpData on -> at(on, "Back up its v2 data", Part.BACK_UP);
+            case Action.Mount on -> at(on, "Mount " + on.directory(), Part.REPAIR);
+            case Action.ChangeOwner on -> at(on, "Give its data to " + on.owner(), Part.REPAIR);
+            case Action.PutBack on -> at(on, "Put its data back", Part.PREPARE);
+            case Action.WriteDropIn on -> at(on, "Write its settings", Part.PREPARE);
+            case Action.WriteSettings on -> at(on, "Write its settings", Part.PREPARE);
+            case Action.UnmaskAndReload on -> at(on, "Unmask", Part.PREPARE);
+            case Action.Enable on -> at(on, "Enable at boot", Part.PREPARE);
+            case Action.Start on -> at(on, "Start", Part.START);
+            case Action.UnmaskAndStart on -> at(on, "Start", Part.START);
+            case Action.CommitLog on -> at(on, "Commit its whole log", Part.ALONE);
+            case Action.StartAlone on -> at(on, "Start as the only member", Part.ALONE);
+            case Action.SendSnapshot on -> at(on, "Upload the snapshot", Part.RESTORE);
+            case Action.RestoreData on -> at(on, "Restore it", Part.RESTORE);
+            case Action.RemoveDropIn on -> at(on, REMOVE_SETTINGS, Part.TIDY);
+            case Action.RemoveSettings on -> at(on, REMOVE_SETTINGS, Part.TIDY);
+            case Action.Reload on -> at(on, endsRemoval(plan, number) ? REMOVE_SETTINGS : "Reload systemd", Part.TIDY);
+        };
+    }
+
+    /// A step that only looks is named after its proof. One that is not listed here keeps its title.
+    private static StepLabel look(Step step) {
+        return switch (step.after()) {
+            case ClusterCheck.CaughtUp _ -> anywhere("Catch up", Part.LOOK);
+            case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _ -> anywhere("Check health", Part.LOOK);
+            case ClusterCheck.StandsAlone _ -> anywhere("Check that it is alone", Part.LOOK);
+            case DataCheck.WritesAlone _ -> anywhere("Try a write", Part.LOOK);
+            case DataCheck.SameData _ -> anywhere("Compare all members' data", Part.LOOK);
+            case HostCheck.RestartsFromLog check -> at(check.host().value(), "Check the next restart", Part.LOOK);
+            default -> anywhere(step.title(), Part.LOOK);
+        };
+    }
+
+    private static boolean endsRemoval(Plan plan, int number) {
+        return number > 1
+                && !plan.step(number).pointOfNoReturn()
+                && of(plan, number - 1).words().equals(REMOVE_SETTINGS);
+    }
+
+    /// Stopping kubelet hits more than etcd, so it must not be called etcd.
+    private static String program(String unit) {
+        return Container.isKubelet(unit) ? "kubelet and etcd" : "etcd";
+    }
+
+    private static String where(Plan plan, MemberId member) {
+        return plan.start().seats().stream()
+                .filter(seat -> seat.id().equals(member))
+                .map(seat -> seat.peerUrl().host())
+                .findFirst()
+                .orElse(member.hex());
+    }
+
+    private static StepLabel anywhere(String words, Part part) {
+        return new StepLabel(words, part, Optional.empty());
+    }
+
+    private static StepLabel at(Action.OnHost action, String words, Part part) {
+        return at(action.host().value(), words, part);
+    }
+
+    private static StepLabel at(String host, String words, Part part) {
+        return new StepLabel(words, part, Optional.of(host));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.quorate.core.layout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Readiness;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.RunState;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class CardViewTest {
+    private static final CardView.Space SMALL = new CardView.Space(3_000, 3_000, Line::length);
+
+    @Test
+    void a_waiting_card_has_the_decision_first_and_then_every_step_in_phases() {
+        var plan = new Readiness(List.of(), List.of("ports", "disks"), List.of())
+                .decide(Scenes.replace()
+                        .remarking(List.of(
+                                Plan.CAUSE + "Its data directory is empty.",
+                                Plan.MILDER + "`restart member 10.0.1.2`",
+                                "WARNING: it is old")));
+        assertThat(CardView.whole(Scenes.waiting((Plan) plan, Scenes.ONE)).text())
+                .isEqualTo("""
+                    Replace member 10.0.1.2 in prod-eu   Needs 1 approval, until 02:26:40 UTC
+                    Milder cure  `restart member 10.0.1.2`
+                    Why          Its data directory is empty. alice: "its disk is gone"
+                    Risk         The cluster keeps its data. Step 3 cannot be undone. Until step 10, losing 10.0.1.1 or \
+                    10.0.1.3 stops the cluster.
+                    Now          🟢🔴🟢 2 of 3 up, can lose 0
+                    After        🟢🟢🟢 3 of 3 up, can lose 1
+                    Ready        I tried ports and disks.
+                    Who          Anybody of etcd-oncall but alice may approve.
+
+                    Warning            it is old
+                    Back up            1 Snapshot from 10.0.1.3
+                    Take out 10.0.1.2  2 Stop etcd   3 Remove the member (no way back)   4 Move its data aside
+                    Rejoin 10.0.1.2    5 Add a learner   6 Write its settings   7 Unmask   8 Start   9 Catch up   10 Promote
+                    Verify             11 Check health   12-13 Remove the settings   14 Verify what the next restart on \
+                    10.0.1.2 would do
+                    Note               it is down: connection refused; etcd2.service is activating (auto-restart), \
+                    restarted 12 times\
+                    """);
+    }
+
+    @Test
+    void a_recovery_says_first_what_is_lost() {
+        assertThat(CardView.whole(Scenes.waiting(Scenes.disaster(), Scenes.TWO))
+                        .facts()
+                        .getFirst()
+                        .line()
+                        .plain())
+                .isEqualTo("Data loss: Writes that 10.0.1.1 has not committed will be lost.");
+    }
+
+    @Test
+    void a_running_card_has_the_phase_a_bar_and_the_members() {
+        var card = Scenes.running(Scenes.replace(), RunState.RUNNING, Mark.forward(8), 7, "");
+        var seen = new Card(
+                card.run(),
+                card.request(),
+                card.state(),
+                card.mark(),
+                7,
+                card.votes(),
+                "",
+                card.updated(),
+                card.evidenceAge(),
+                card.via(),
+                new Card.Now(Optional.of(new Quorum(2, 2)), false, ""));
+        assertThat(CardView.whole(seen).text())
+                .containsSubsequence(
+                        "█████░░░░░ Phase 3 of 4: Rejoin 10.0.1.2",
+                        "🟢🟡🟢 2 of 2 up, can lose 0; 1 learner",
+                        "One more failure stops the cluster.",
+                        "✅ Take out 10.0.1.2",
+                        "7 Unmask ✅   8 Start (now)   9 Catch up");
+    }
+
+    @Test
+    void a_remark_that_is_cut_at_the_top_is_repeated_in_full_or_counts_as_missing() {
+        for (var words = 10; words < 1_000; words += 10) {
+            var cause = "disk ".repeat(words) + "end.";
+            var view = CardView.of(
+                    Scenes.waiting(Scenes.replace().remarking(List.of(Plan.CAUSE + cause)), Scenes.ONE), SMALL);
+            assertThat(view.text().contains(cause)).as("%s words", words).isEqualTo(view.showsAll());
+            assertThat(Line.characters(view.top()) + Line.characters(view.bottom()))
+                    .isLessThanOrEqualTo(SMALL.all());
+        }
+    }
+
+    @Test
+    void a_withdrawn_plan_is_not_called_denied() {
+        var card = Scenes.card(
+                Scenes.replace(),
+                Scenes.ONE,
+                RunState.DENIED,
+                Mark.forward(1),
+                0,
+                List.of(),
+                "alice withdrew the plan.");
+        assertThat(List.of(CardView.whole(card).text(), Headline.brief(card), new Notice.CardShown(card).text()))
+                .allSatisfy(text ->
+                        assertThat(text).containsIgnoringCase("withdrawn").doesNotContainIgnoringCase("denied"));
+    }
+}
