@@ -155,11 +155,11 @@ final class Runner {
     /// were stopped for it should not wait for a person.
     private boolean isReasonGone(Progress progress, Mark mark) throws InterruptedException {
         var step = permit.plan().step(mark.step());
-        var check = step.changes() ? step.before() : step.after();
+        var reason = (step.changes() ? step.before() : step.after()).reason();
         return !mark.isBack()
-                && check.isReason()
+                && reason.isPresent()
                 && progress.pointsPassed().isEmpty()
-                && check.on(withData()) instanceof Verdict.Not(_, var hopeless)
+                && reason.get().on(withData()) instanceof Verdict.Not(_, var hopeless)
                 && hopeless;
     }
 

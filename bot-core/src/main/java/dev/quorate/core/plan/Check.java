@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.ClusterState;
+import java.util.Optional;
 import java.util.Set;
 
 /// A condition on a look, as a value. The same check is evaluated before a step, after it, and after a crash.
@@ -16,9 +17,10 @@ public sealed interface Check permits Check.Anything, ClusterCheck, CureCheck, D
         return Set.of();
     }
 
-    /// Whether this is the reason why the plan gives up data. A run that sees it gone takes itself back.
-    default boolean isReason() {
-        return false;
+    /// Returns the part of this check that is the reason for the plan, if any. A run that sees it gone takes itself
+    /// back.
+    default Optional<Check> reason() {
+        return Optional.empty();
     }
 
     /// Always holds. Guards and drift are still checked.

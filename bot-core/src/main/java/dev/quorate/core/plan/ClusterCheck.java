@@ -11,11 +11,17 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.VersionEffect;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// A check on members, evaluated from what the endpoints report.
 public sealed interface ClusterCheck extends Check {
     /// The member is listed and does not answer, so the reason for replacing it still applies.
     record StillDown(MemberId member) implements ClusterCheck {
+        @Override
+        public Optional<Check> reason() {
+            return Optional.of(this);
+        }
+
         @Override
         public String words() {
             return "the member is still down";

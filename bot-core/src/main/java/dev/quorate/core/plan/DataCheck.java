@@ -19,6 +19,11 @@ public sealed interface DataCheck extends Check {
     /// because only then can its log be read reliably.
     record DownWithoutMore(MemberId member, Address host) implements DataCheck {
         @Override
+        public Optional<Check> reason() {
+            return Optional.of(new ClusterCheck.StillDown(member));
+        }
+
+        @Override
         public String words() {
             return host + " is still down, and the cluster has all its data";
         }
@@ -62,8 +67,8 @@ public sealed interface DataCheck extends Check {
         }
 
         @Override
-        public boolean isReason() {
-            return true;
+        public Optional<Check> reason() {
+            return Optional.of(this);
         }
 
         @Override

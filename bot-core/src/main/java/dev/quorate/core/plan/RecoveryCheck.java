@@ -34,8 +34,8 @@ public sealed interface RecoveryCheck extends Check {
         }
 
         @Override
-        public boolean isReason() {
-            return true;
+        public Optional<Check> reason() {
+            return Optional.of(this);
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A host loses power in the middle of a run, and the run ends without a person.
 class RebootsTest {
@@ -169,6 +171,27 @@ class RebootsTest {
             assertThat(REPLACE.run(bot)).startsWith("done");
 
             assertThat(bot.kinds()).containsOnlyOnce("AddLearner").contains("Start Promote");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart", "replace"})
+    void a_member_that_a_boot_brings_back_needs_neither_its_repair_nor_a_person(String verb)
+            throws InterruptedException {
+        var repair = Operation.onThree(verb + " member 10.0.1.2", bot -> {
+            bot.cluster.breakEtcd(2);
+            bot.cluster.kill(2);
+            bot.cluster.revive(2);
+        });
+        try (var bot = repair.begin()) {
+            bot.interceptor.before("Fence", () -> {
+                bot.cluster.repairEtcd(2);
+                bot.cluster.reboot(2);
+                bot.cluster.inject(SimulatedCluster.Failure.REQUEST_LOST);
+            });
+
+            assertThat(repair.run(bot)).startsWith("void").contains("answers again");
+            assertThat(bot.cluster.acts()).isEmpty();
         }
     }
 

@@ -60,7 +60,7 @@ final class SimulatedRun {
 
     private boolean objects(Check check) {
         return (check instanceof DataCheck.DownWithoutMore
-                        || check.isReason()
+                        || check.reason().isPresent()
                         || check instanceof DataCheck.NotOverruled)
                 && check.on(members.scene().state()) instanceof Verdict.Not;
     }
