@@ -178,6 +178,7 @@ mend_host() { # HOST
   if is_frozen "node$1"; then thaw_cgroup "node$1"; say "$name: thawed"; fi
   if is_cut_off "$1"; then reconnect "$1"; say "$name: reconnected"; fi
   for trouble in hide close-peer-port slow; do end_trouble "$1" "$trouble"; done
+  end_sickness "$1"
   if etcd_is_stopped_by_signal "$1"; then signal_etcd "$1" CONT; say "$name: etcd goes on"; fi
   if disk_is_filled "$1"; then rm "$(root_of "$1")$(runaway_log)"; say "$name: disk space is back"; fi
   await 30 takes_logins "$1" || say "$name: takes no login after 30 s"

@@ -1,5 +1,7 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.cluster.Vitals;
+import java.util.Set;
 import static dev.quorate.etcd.Users.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,6 +60,7 @@ final class LoginTest {
         var wrong = as(Optional.of(new EtcdAccess.Login("root", () -> "guess")));
         assertThat(silent(wrong).kind()).isEqualTo(Silence.DENIED);
         assertThat(silent(wrong).why()).isEqualTo("permission denied: wrong user or password");
+        assertThat(wrong.vitals(endpoint, Set.of(Vitals.Part.DENIAL), DEADLINE).denial()).contains(Vitals.Denial.WRONG_PASSWORD);
         assertThat(wrong.call(new EtcdCall.Add(peerUrl(), true), endpoint, DEADLINE))
                 .isInstanceOf(Outcome.Refused.class);
     }

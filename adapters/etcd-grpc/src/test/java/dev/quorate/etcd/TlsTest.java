@@ -1,5 +1,14 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Detectors;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
@@ -128,6 +137,7 @@ final class TlsTest {
             assertThat(silence(etcd, new Url("https", "127.0.0.1", port)))
                     .startsWith("TLS: it ")
                     .contains("http://");
+            assertThat(diagnosis(tls(ours.ca(), ours), new Url("https", "127.0.0.1", port))).contains("bot-wrong-scheme");
         }
     }
 
@@ -157,6 +167,45 @@ final class TlsTest {
             Files.copy(ours.ca(), ca, StandardCopyOption.REPLACE_EXISTING);
             Files.setLastModifiedTime(ca, FileTime.from(clock.now().plusSeconds(1)));
             assertThat(etcd.look(endpoint(), DEADLINE)).isInstanceOf(EndpointView.Answered.class);
+        }
+    }
+
+    @Test
+    void a_real_member_shows_its_certificate_its_authority_and_its_metrics() {
+        try (var etcd = etcd(tls(ours.ca(), ours))) {
+            var vitals = etcd.vitals(endpoint(), EnumSet.allOf(Vitals.Part.class), DEADLINE);
+
+            assertThat(vitals.clientPort()).isInstanceOfSatisfying(Contact.Tls.class, tls -> {
+                assertThat(tls.shown().subject()).isEqualTo("CN=server");
+                assertThat(tls.authorities()).containsExactly("CN=our authority");
+                assertThat(tls.refusesUs()).isFalse();
+            });
+            assertThat(vitals.quota()).contains(2L << 30);
+            assertThat(vitals.denial()).isEmpty();
+        }
+    }
+
+    @Test
+    void each_trouble_of_the_bot_is_told_from_the_others() {
+        var mismatched = new EtcdAccess.ClientCertificate(ours.certificate("bot"), ours.key("server"));
+        var plain = new Url("http", "127.0.0.1", endpoint().port());
+
+        assertThat(diagnosis(tls(ours.ca(), theirs), endpoint())).contains("bot-certificate-refused", "CN=their authority");
+        assertThat(diagnosis(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.empty())), endpoint())).contains("bot-certificate-refused", "has none");
+        assertThat(diagnosis(tls(namesakes.ca(), ours), endpoint())).contains("bot-ca-does-not-fit");
+        assertThat(diagnosis(tls(home.resolve("nowhere.pem"), ours), endpoint())).contains("bot-certificate-unusable", "nowhere.pem");
+        assertThat(diagnosis(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.of(mismatched))), endpoint())).contains("does not belong to");
+        assertThat(diagnosis(Optional.empty(), plain)).contains("bot-wrong-scheme");
+    }
+
+    private String diagnosis(Optional<EtcdAccess.Tls> tls, Url endpoint) {
+        try (var etcd = etcd(tls)) {
+            var vitals = etcd.vitals(endpoint, Set.of(Vitals.Part.HANDSHAKE), DEADLINE);
+            var seen = new ClusterState(new ClusterName("test"), clock.now(), List.of(etcd.look(endpoint, DEADLINE)), List.of(), List.of())
+                    .with(new Examination(Map.of(), Map.of(endpoint, vitals)));
+            var findings = Detectors.in(seen);
+            assertThat(findings).hasSize(1);
+            return findings.getFirst().code().id() + " " + findings.getFirst().summary();
         }
     }
 

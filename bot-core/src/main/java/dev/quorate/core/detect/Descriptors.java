@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /// etcd has nearly as many files and connections open as it may.
 final class Descriptors implements Detector {
     static final Code EXHAUSTED = new Code(
-            "file-descriptors-low",
+            "too-many-open-files",
             Layer.LOAD,
             Severity.WARNING,
             "New clients hang, or the log says `too many open files`.",

@@ -110,7 +110,7 @@ record EndpointExams(Watched cluster, Clock clock) {
         }
         var peer = peerUrl(endpoint, seen)
                 .map(url -> cluster.etcd()
-                        .vitals(url, Set.of(Part.HANDSHAKE), AT_FIRST)
+                        .vitals(url, Set.of(Part.HANDSHAKE), LATER)
                         .clientPort())
                 .orElseGet(Contact.Untried::new);
         return known.sampledAgain(known.samples().isEmpty() ? sample(endpoint, seen) : known.samples(), peer);
