@@ -1,13 +1,12 @@
 package dev.quorate.etcd;
 
-import dev.quorate.core.cluster.Vitals;
-import java.util.Set;
 import static dev.quorate.etcd.Users.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
@@ -18,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +60,8 @@ final class LoginTest {
         var wrong = as(Optional.of(new EtcdAccess.Login("root", () -> "guess")));
         assertThat(silent(wrong).kind()).isEqualTo(Silence.DENIED);
         assertThat(silent(wrong).why()).isEqualTo("permission denied: wrong user or password");
-        assertThat(wrong.vitals(endpoint, Set.of(Vitals.Part.DENIAL), DEADLINE).denial()).contains(Vitals.Denial.WRONG_PASSWORD);
+        assertThat(wrong.vitals(endpoint, Set.of(Vitals.Part.DENIAL), DEADLINE).denial())
+                .contains(Vitals.Denial.WRONG_PASSWORD);
         assertThat(wrong.call(new EtcdCall.Add(peerUrl(), true), endpoint, DEADLINE))
                 .isInstanceOf(Outcome.Refused.class);
     }

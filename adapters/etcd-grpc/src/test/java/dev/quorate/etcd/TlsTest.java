@@ -1,18 +1,15 @@
 package dev.quorate.etcd;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Detectors;
-import java.util.EnumSet;
-import java.util.Map;
-import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import java.io.IOException;
@@ -21,8 +18,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -137,7 +137,8 @@ final class TlsTest {
             assertThat(silence(etcd, new Url("https", "127.0.0.1", port)))
                     .startsWith("TLS: it ")
                     .contains("http://");
-            assertThat(diagnosis(tls(ours.ca(), ours), new Url("https", "127.0.0.1", port))).contains("bot-wrong-scheme");
+            assertThat(diagnosis(tls(ours.ca(), ours), new Url("https", "127.0.0.1", port)))
+                    .contains("bot-wrong-scheme");
         }
     }
 
@@ -190,18 +191,27 @@ final class TlsTest {
         var mismatched = new EtcdAccess.ClientCertificate(ours.certificate("bot"), ours.key("server"));
         var plain = new Url("http", "127.0.0.1", endpoint().port());
 
-        assertThat(diagnosis(tls(ours.ca(), theirs), endpoint())).contains("bot-certificate-refused", "CN=their authority");
-        assertThat(diagnosis(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.empty())), endpoint())).contains("bot-certificate-refused", "has none");
+        assertThat(diagnosis(tls(ours.ca(), theirs), endpoint()))
+                .contains("bot-certificate-refused", "CN=their authority");
+        assertThat(diagnosis(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.empty())), endpoint()))
+                .contains("bot-certificate-refused", "has none");
         assertThat(diagnosis(tls(namesakes.ca(), ours), endpoint())).contains("bot-ca-does-not-fit");
-        assertThat(diagnosis(tls(home.resolve("nowhere.pem"), ours), endpoint())).contains("bot-certificate-unusable", "nowhere.pem");
-        assertThat(diagnosis(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.of(mismatched))), endpoint())).contains("does not belong to");
+        assertThat(diagnosis(tls(home.resolve("nowhere.pem"), ours), endpoint()))
+                .contains("bot-certificate-unusable", "nowhere.pem");
+        assertThat(diagnosis(Optional.of(new EtcdAccess.Tls(ours.ca(), Optional.of(mismatched))), endpoint()))
+                .contains("does not belong to");
         assertThat(diagnosis(Optional.empty(), plain)).contains("bot-wrong-scheme");
     }
 
     private String diagnosis(Optional<EtcdAccess.Tls> tls, Url endpoint) {
         try (var etcd = etcd(tls)) {
             var vitals = etcd.vitals(endpoint, Set.of(Vitals.Part.HANDSHAKE), DEADLINE);
-            var seen = new ClusterState(new ClusterName("test"), clock.now(), List.of(etcd.look(endpoint, DEADLINE)), List.of(), List.of())
+            var seen = new ClusterState(
+                            new ClusterName("test"),
+                            clock.now(),
+                            List.of(etcd.look(endpoint, DEADLINE)),
+                            List.of(),
+                            List.of())
                     .with(new Examination(Map.of(), Map.of(endpoint, vitals)));
             var findings = Detectors.in(seen);
             assertThat(findings).hasSize(1);

@@ -44,15 +44,26 @@ final class CertificateFit implements Detector {
             "A member uses its certificate as a server and as a client, and it allows only one of the two.",
             "Have one signed with serverAuth and clientAuth.");
 
+    static final Code REFUSED = new Code(
+            "certificate-refused",
+            Layer.HOST,
+            Severity.CRITICAL,
+            "A member logs `remote error: tls: bad certificate`, and its certificate looks right.",
+            "The others refuse it: it is revoked, has a name that they do not allow, or calls from an address that it"
+                    + " does not name.",
+            "Read the reason in their logs, after `rejected connection`.");
+
     /// Of a larger bundle, such as the system's, only the beginning is read.
     private static final int WHOLE_BUNDLE = 6;
 
     private static final Pattern WRONG_USAGE = Pattern.compile("incompatible key usage");
+    private static final Pattern REFUSAL =
+            Pattern.compile("^(?!.*rejected connection).*remote error: tls: [a-z ]{0,40}certificate");
     private static final Pattern COMPLAINT = Pattern.compile("x509: |tls: .*certificate");
 
     @Override
     public List<Code> codes() {
-        return List.of(NAMES, AUTHORITY, USAGE);
+        return List.of(NAMES, AUTHORITY, USAGE, REFUSED);
     }
 
     @Override
@@ -62,6 +73,7 @@ final class CertificateFit implements Detector {
                         peerNames(member)
                                 .or(() -> peerAuthority(member))
                                 .or(() -> peerUsage(member))
+                                .or(() -> refused(member))
                                 .map(found -> betweenMembers(found, member))
                                 .stream(),
                         clientPort(member).or(() -> gateway(member)).stream()))
@@ -153,6 +165,33 @@ final class CertificateFit implements Detector {
                 .flatMap(peer -> peer.chain()
                         .filter(chain -> !chain.servesServer() || (asClient && !chain.servesClient()))
                         .map(chain -> lacking(member, peer, chain.servesServer() ? "clientAuth" : "serverAuth")));
+    }
+
+    /// The log is the last resort, for reasons that no file shows.
+    private static Optional<Finding> refused(Patient member) {
+        var seen = member.seen();
+        if (member.serves()
+                || member.logged(REFUSAL).isEmpty()
+                || Stream.of(new CertificateDates(), new StaleCertificates())
+                        .flatMap(other -> other.in(seen).stream())
+                        .anyMatch(Finding::matters)) {
+            return Optional.empty();
+        }
+        var rejection = Pattern.compile(
+                "rejected connection.*" + Pattern.quote(member.host().value()) + "\\]?:");
+        var peer = used(member, Role.PEER);
+        return Optional.of(REFUSED.on(
+                        member.host(),
+                        "The other members refuse the certificate of " + member.host()
+                                + peer.map(file -> ", " + file.name()).orElse("") + ".")
+                .shownBy(member.others().stream()
+                        .flatMap(other -> Patient.last(other.logged(rejection)).stream())
+                        .limit(1)
+                        .toList())
+                .curedBy(new Cure.ByHand(
+                        "Their logs give the reason after \"rejected connection\". Compare the certificate with their"
+                            + " --peer-cert-allowed-cn and --peer-crl-file, and with the address from which it calls.",
+                        peer.map(UsedCertificate::inspection).orElse(List.of()))));
     }
 
     /// etcd's JSON gateway dials etcd itself, and shows the server's certificate as a client.

@@ -1,15 +1,15 @@
 package dev.quorate.core.detect;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.EndpointView.Silence;
+import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Layer;
 import java.util.Locale;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.quorate.core.cluster.EndpointView.Silence;
-import dev.quorate.core.cluster.HostExam.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,19 +24,25 @@ final class AccessCausesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10.0.1.2, true", "10.0.1.4, false", "fd00:0:0::1, true", "A.etcd.example, true", "a.b.etcd.example, false"})
+    @CsvSource({
+        "10.0.1.2, true",
+        "10.0.1.4, false",
+        "fd00:0:0::1, true",
+        "A.etcd.example, true",
+        "a.b.etcd.example, false"
+    })
     void names_match_as_in_tls(String host, boolean matches) {
         assertThat(Ward.chain("good").isFor(host)).isEqualTo(matches);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            expired     | bot-certificate-expired       | expired on 2026-11-20
-            early       | bot-certificate-not-yet-valid | not valid before 2026-11-23
-            foreign     | bot-certificate-refused       | another authority, also named CN=etcd-ca
-            new-ca      | bot-certificate-refused       | another authority, CN=new-ca
-            server-only | bot-certificate-refused       | lacks the usage clientAuth
-            """)
+        expired     | bot-certificate-expired       | expired on 2026-11-20
+        early       | bot-certificate-not-yet-valid | not valid before 2026-11-23
+        foreign     | bot-certificate-refused       | another authority, also named CN=etcd-ca
+        new-ca      | bot-certificate-refused       | another authority, CN=new-ca
+        server-only | bot-certificate-refused       | lacks the usage clientAuth
+        """)
     void the_bots_own_certificate_is_named_and_no_recovery_is_advised(String certificate, String code, String words) {
         var ward = Ward.secured().allSilent(Silence.TLS).allShow("good", true).bot(certificate, "ca");
 
@@ -47,7 +53,11 @@ final class AccessCausesTest {
     @Test
     void a_ca_that_fits_no_member_is_the_bots_and_one_that_fits_the_others_is_the_members() {
         Ward.secured().allSilent(Silence.TLS).bot("good", "namesake-ca").only("bot-ca-does-not-fit bot");
-        Ward.secured().withoutSsh().silent(2, Silence.TLS).shows(2, "foreign", false).only("certificate-wrong-authority 10.0.1.2");
+        Ward.secured()
+                .withoutSsh()
+                .silent(2, Silence.TLS)
+                .shows(2, "foreign", false)
+                .only("certificate-wrong-authority 10.0.1.2");
     }
 
     @Test
@@ -57,18 +67,29 @@ final class AccessCausesTest {
 
     @Test
     void kubeadms_expired_certificates_get_their_commands() {
-        var found = Ward.secured().silent(2, Silence.TIMEOUT).port(2, new Contact.Open())
-                .file(2, Role.SERVER, "expired").file(2, Role.PEER, "expired").file(2, Role.API_SERVER_CLIENT, "expired")
+        var found = Ward.secured()
+                .silent(2, Silence.TIMEOUT)
+                .port(2, new Contact.Open())
+                .file(2, Role.SERVER, "expired")
+                .file(2, Role.PEER, "expired")
+                .file(2, Role.API_SERVER_CLIENT, "expired")
                 .only("certificate-expired 10.0.1.2");
 
         assertThat(found.summary()).contains(Ward.KUBEADM + "peer.crt", "2026-11-20");
-        assertThat(Ward.lines(found)).startsWith(
-                "kubeadm certs renew etcd-server", "kubeadm certs renew etcd-peer", "kubeadm certs renew apiserver-etcd-client");
+        assertThat(Ward.lines(found))
+                .startsWith(
+                        "kubeadm certs renew etcd-server",
+                        "kubeadm certs renew etcd-peer",
+                        "kubeadm certs renew apiserver-etcd-client");
     }
 
     @Test
     void an_expiry_that_open_connections_hide_warns_against_a_restart() {
-        assertThat(Ward.secured().file(1, Role.PEER, "expired").only("certificate-expired 10.0.1.1").meaning()).contains("Do not restart");
+        assertThat(Ward.secured()
+                        .file(1, Role.PEER, "expired")
+                        .only("certificate-expired 10.0.1.1")
+                        .meaning())
+                .contains("Do not restart");
     }
 
     @ParameterizedTest
@@ -81,15 +102,44 @@ final class AccessCausesTest {
         "PEER_CA, namesake-ca, certificate-wrong-authority"
     })
     void a_bad_file_is_named_on_its_host_alone(Role role, String certificate, String code) {
-        assertThat(Ward.secured().file(3, role, certificate).only(code + " 10.0.1.3").summary())
+        assertThat(Ward.secured()
+                        .file(3, role, certificate)
+                        .only(code + " 10.0.1.3")
+                        .summary())
                 .contains(Ward.KUBEADM + role.name().toLowerCase(Locale.ROOT) + ".crt");
     }
 
     @ParameterizedTest
-    @CsvSource({"expired, certificate-expired", "early, certificate-not-yet-valid", "elsewhere, certificate-wrong-names"})
+    @CsvSource({"expired, certificate-expired", "early, certificate-not-yet-valid", "elsewhere, certificate-wrong-names"
+    })
     void the_ports_tell_without_ssh(String certificate, String code) {
-        Ward.secured().withoutSsh().silent(2, Silence.TLS).shows(2, certificate, false).only(code + " 10.0.1.2");
+        Ward.secured()
+                .withoutSsh()
+                .silent(2, Silence.TLS)
+                .shows(2, certificate, false)
+                .only(code + " 10.0.1.2");
         Ward.secured().withoutSsh().showsPeers(2, certificate).only(code + " 10.0.1.2");
+    }
+
+    @Test
+    void a_refusal_that_no_file_explains_is_told_from_the_logs_of_both_sides() {
+        var ward = Ward.secured()
+                .silent(2, Silence.TIMEOUT)
+                .port(2, new Contact.Open())
+                .logs(
+                        2,
+                        1,
+                        "rejected connection from \"10.0.1.254:4711\" (error \"remote error: tls: bad certificate\")")
+                .logs(
+                        1,
+                        1,
+                        "rejected connection from \"10.0.1.2:4711\" (error \"client certificate authentication"
+                                + " failed\")");
+        assertThat(ward.found()).isEmpty();
+
+        var found = ward.logs(2, 1, "health check for peer 1 could not connect: remote error: tls: bad certificate")
+                .only("certificate-refused 10.0.1.2");
+        assertThat(found.evidence().getFirst().text()).contains("authentication failed");
     }
 
     @Test
@@ -102,20 +152,38 @@ final class AccessCausesTest {
 
     @Test
     void the_bot_warns_of_its_own_expiry_and_the_cluster_stays_healthy() {
-        assertThat(Ward.secured().bot("expiring", "ca").only("certificate-expiring bot").matters()).isFalse();
+        assertThat(Ward.secured()
+                        .bot("expiring", "ca")
+                        .only("certificate-expiring bot")
+                        .matters())
+                .isFalse();
     }
 
     @Test
     void a_denial_names_the_password_or_the_role() {
-        assertThat(Ward.secured().denies(Vitals.Denial.WRONG_PASSWORD).only("bot-login-refused bot").summary()).contains("quorate");
+        assertThat(Ward.secured()
+                        .denies(Vitals.Denial.WRONG_PASSWORD)
+                        .only("bot-login-refused bot")
+                        .summary())
+                .contains("quorate");
         assertThat(Ward.lines(Ward.secured().denies(Vitals.Denial.NOT_ROOT).only("bot-lacks-role bot")))
                 .containsExactly("etcdctl --user=root user grant-role quorate root");
     }
 
     @Test
     void a_wrong_scheme_is_found_both_ways() {
-        assertThat(new Ward().allSilent(Silence.OTHER).allShow("good", false).only("bot-wrong-scheme bot").summary()).contains("speaks https");
-        assertThat(Ward.secured().allSilent(Silence.TLS).allPorts(new Contact.Plain()).only("bot-wrong-scheme bot").summary()).contains("speaks http ");
+        assertThat(new Ward()
+                        .allSilent(Silence.OTHER)
+                        .allShow("good", false)
+                        .only("bot-wrong-scheme bot")
+                        .summary())
+                .contains("speaks https");
+        assertThat(Ward.secured()
+                        .allSilent(Silence.TLS)
+                        .allPorts(new Contact.Plain())
+                        .only("bot-wrong-scheme bot")
+                        .summary())
+                .contains("speaks http ");
     }
 
     @Test
@@ -128,13 +196,25 @@ final class AccessCausesTest {
     @Test
     void total_silence_may_be_the_bots_network_and_a_refusal_may_not() {
         new Ward().withoutSsh().allSilent(Silence.TIMEOUT).only("bot-reaches-nothing bot");
-        assertThat(new Ward().withoutSsh().allSilent(Silence.REFUSED).allPorts(new Contact.Refused()).found()).isEmpty();
+        assertThat(new Ward()
+                        .withoutSsh()
+                        .allSilent(Silence.REFUSED)
+                        .allPorts(new Contact.Refused())
+                        .found())
+                .isEmpty();
     }
 
     @Test
     void a_closed_client_port_is_told_from_a_member_that_hangs() {
-        new Ward().allSilent(Silence.TIMEOUT).allPorts(new Contact.Unreachable()).only("bot-blocked-from-client-port bot");
-        assertThat(new Ward().allSilent(Silence.TIMEOUT).allPorts(new Contact.Open()).findings()).noneMatch(found -> found.layer() == Layer.BOT);
+        new Ward()
+                .allSilent(Silence.TIMEOUT)
+                .allPorts(new Contact.Unreachable())
+                .only("bot-blocked-from-client-port bot");
+        assertThat(new Ward()
+                        .allSilent(Silence.TIMEOUT)
+                        .allPorts(new Contact.Open())
+                        .findings())
+                .noneMatch(found -> found.layer() == Layer.BOT);
     }
 
     @Test

@@ -1,7 +1,10 @@
 package dev.quorate.core.detect;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
@@ -12,9 +15,6 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.quorate.core.cluster.EndpointView.Silence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,31 +22,37 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Members that are up but sick.
 final class LoadCausesTest {
     private static final String STALL = "fdatasync|sync duration";
-    private static final String LATE = "leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk";
+    private static final String LATE =
+            "leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk";
 
     @ParameterizedTest
     @ValueSource(strings = {"3.4.23", "3.5.16", "3.6.17"})
     void real_metrics_have_all_that_is_read(String version) {
-        var sample = Metrics.parse(Scene.AT, Ward.resource("metrics/" + version + ".txt")).orElseThrow();
+        var sample = Metrics.parse(Scene.AT, Ward.resource("metrics/" + version + ".txt"))
+                .orElseThrow();
 
         // etcd lists no failed sends before there is one.
         assertThat(sample.values().keySet().stream().map(Metrics.Series::metric))
                 .containsAll(EnumSet.complementOf(EnumSet.of(Metric.SEND_FAILURES)));
         assertThat(sample.of(Metric.QUOTA)).contains(2L << 30);
-        assertThat(sample.timesOf(Metric.WAL_FSYNC).slowerThan(Duration.ofSeconds(1))).isBetween(2L, 5L);
+        assertThat(sample.timesOf(Metric.WAL_FSYNC).slowerThan(Duration.ofSeconds(1)))
+                .isBetween(2L, 5L);
     }
 
     @Test
     void what_is_not_from_etcd_is_no_sample() {
         assertThat(Metrics.parse(Scene.AT, "404 page not found")).isEmpty();
-        assertThat(Metrics.parse(Scene.AT, "etcd_server_proposals_committed_total NaN\nprocess_open_fds 1")).isEmpty();
+        assertThat(Metrics.parse(Scene.AT, "etcd_server_proposals_committed_total NaN\nprocess_open_fds 1"))
+                .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3.4.23", "3.5.16", "3.6.17"})
     void a_busy_cluster_on_a_busy_machine_has_no_finding(String version) {
         var ward = new Ward(version);
-        ward.syncs(1, 300, 0.05).syncs(2, 300, 0.02).syncs(3, 300, 0.01)
+        ward.syncs(1, 300, 0.05)
+                .syncs(2, 300, 0.02)
+                .syncs(3, 300, 0.01)
                 .goes(1, Metric.LATE_HEARTBEATS.word(), 500, 504)
                 .goes(2, Metric.SLOW_WATCHERS.word(), 2, 1)
                 .goes(3, Metric.COMMITTED.word(), 3000, 400)
@@ -71,9 +77,12 @@ final class LoadCausesTest {
 
     @Test
     void the_lead_goes_to_no_member_that_is_slow_too() {
-        var findings = new Ward().syncs(1, 9, 0.4).syncs(2, 9, 0.4).syncs(3, 9, 0.002).findings();
+        var findings =
+                new Ward().syncs(1, 9, 0.4).syncs(2, 9, 0.4).syncs(3, 9, 0.002).findings();
 
-        assertThat(findings).extracting(Finding::commands).containsExactly(List.of("move leader to 10.0.1.3"), List.of());
+        assertThat(findings)
+                .extracting(Finding::commands)
+                .containsExactly(List.of("move leader to 10.0.1.3"), List.of());
     }
 
     @Test
@@ -88,7 +97,11 @@ final class LoadCausesTest {
 
     @Test
     void a_restart_between_the_samples_is_no_measurement() {
-        assertThat(new Ward().syncs(2, 9, 1.5).goes(2, Metric.STARTED.word(), 5, 6).found()).isEmpty();
+        assertThat(new Ward()
+                        .syncs(2, 9, 1.5)
+                        .goes(2, Metric.STARTED.word(), 5, 6)
+                        .found())
+                .isEmpty();
     }
 
     @Test
@@ -108,12 +121,15 @@ final class LoadCausesTest {
         var ward = new Ward().goes(1, Metric.LATE_HEARTBEATS.word(), 0, 24);
 
         assertThat(ward.only("cpu-starved 10.0.1.1").summary()).contains("Either", "CPU", "disk is slow");
-        assertThat(ward.syncs(1, 20, 0.002).only("cpu-starved 10.0.1.1").summary()).contains("its disk is quick");
+        assertThat(ward.syncs(1, 20, 0.002).only("cpu-starved 10.0.1.1").summary())
+                .contains("its disk is quick");
     }
 
     @Test
     void a_cpu_limit_is_named_and_lifted() {
-        var found = new Ward().process(2, 30, Optional.of(new HostExam.Throttling(0.1, 1000, 900))).only("cpu-starved 10.0.1.2");
+        var found = new Ward()
+                .process(2, 30, Optional.of(new HostExam.Throttling(0.1, 1000, 900)))
+                .only("cpu-starved 10.0.1.2");
 
         assertThat(Ward.lines(found)).containsExactly("systemctl set-property etcd2.service CPUQuota=");
     }
@@ -123,7 +139,8 @@ final class LoadCausesTest {
         var ward = new Ward().roundTrips(3, 1, 1, 8);
 
         assertThat(ward.only("network-slow cluster").summary()).endsWith("between 10.0.1.1 and 10.0.1.3.");
-        assertThat(ward.roundTrips(1, 2, 1, 8).only("network-slow 10.0.1.1").commands()).hasSize(1);
+        assertThat(ward.roundTrips(1, 2, 1, 8).only("network-slow 10.0.1.1").commands())
+                .hasSize(1);
     }
 
     @Test
@@ -138,10 +155,14 @@ final class LoadCausesTest {
     @ValueSource(strings = {"3.4.23", "3.5.16", "3.6.17"})
     void broken_streams_blame_the_network_unless_the_peer_has_restarted(String version) {
         var ward = new Ward(version);
-        ward.logs(2, 12, ward.line("TCP").replaceAll("\\b[0-9a-f]{16}\\b", Scene.id(3).hex()));
+        ward.logs(
+                2,
+                12,
+                ward.line("TCP").replaceAll("\\b[0-9a-f]{16}\\b", Scene.id(3).hex()));
 
         ward.only("network-slow cluster");
-        assertThat(ward.has(3, Metric.STARTED, Scene.AT.getEpochSecond() - 10).found()).isEmpty();
+        assertThat(ward.has(3, Metric.STARTED, Scene.AT.getEpochSecond() - 10).found())
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -154,7 +175,8 @@ final class LoadCausesTest {
         }
 
         assertThat(ward.only("leader-flapping cluster").summary()).contains("4 leader elections");
-        assertThat(ward.logs(2, 1, new Ward("3.4.23").line("MsgTimeoutNow")).found()).isEmpty();
+        assertThat(ward.logs(2, 1, new Ward("3.4.23").line("MsgTimeoutNow")).found())
+                .isEmpty();
     }
 
     @Test
@@ -167,7 +189,9 @@ final class LoadCausesTest {
     void huge_reads_name_their_prefix(String version) {
         var ward = new Ward(version);
 
-        assertThat(ward.logs(2, 3, ward.line("range_response_count")).only("huge-reads 10.0.1.2").summary())
+        assertThat(ward.logs(2, 3, ward.line("range_response_count"))
+                        .only("huge-reads 10.0.1.2")
+                        .summary())
                 .endsWith("the keys from /registry/pods/ to a client.");
     }
 
@@ -177,8 +201,12 @@ final class LoadCausesTest {
         var ward = new Ward(version);
         var stats = ward.line("request stats").replace("/registry/pods/", "/<!channel>`x`");
 
-        assertThat(ward.logs(2, 2, stats).logs(2, 2, ward.line("range_response_count")).found()).isEmpty();
-        assertThat(ward.logs(2, 1, stats).only("huge-reads 10.0.1.2").summary()).endsWith("from /??channel??x? to 127.0.0.1.");
+        assertThat(ward.logs(2, 2, stats)
+                        .logs(2, 2, ward.line("range_response_count"))
+                        .found())
+                .isEmpty();
+        assertThat(ward.logs(2, 1, stats).only("huge-reads 10.0.1.2").summary())
+                .endsWith("from /??channel??x? to 127.0.0.1.");
     }
 
     @Test
@@ -194,7 +222,10 @@ final class LoadCausesTest {
         var ward = new Ward().has(1, Metric.LEASES_GRANTED, 90_000);
 
         assertThat(ward.only("leases-leak cluster").matters()).isFalse();
-        assertThat(ward.goes(1, Metric.LEASES_GRANTED.word(), 90_000, 90_050).only("leases-leak cluster").matters()).isTrue();
+        assertThat(ward.goes(1, Metric.LEASES_GRANTED.word(), 90_000, 90_050)
+                        .only("leases-leak cluster")
+                        .matters())
+                .isTrue();
         assertThat(ward.has(1, Metric.LEASES_REVOKED, 89_000).found()).isEmpty();
     }
 
@@ -222,12 +253,18 @@ final class LoadCausesTest {
         ward.everywhere(Metric.COMMITTED, 9010).everywhere(Metric.APPLIED, 9010);
 
         assertThat(ward.goes(3, Metric.COMMITTED.word(), 2000, 8900).found()).isEmpty();
-        assertThat(ward.goes(3, Metric.COMMITTED.word(), 2000, 3000).only("follower-lagging 10.0.1.3").summary()).contains("catching up");
+        assertThat(ward.goes(3, Metric.COMMITTED.word(), 2000, 3000)
+                        .only("follower-lagging 10.0.1.3")
+                        .summary())
+                .contains("catching up");
     }
 
     @Test
     void descriptors_run_out_before_the_limit() {
-        new Ward().has(1, Metric.MOST_FILES, 1024).has(1, Metric.OPEN_FILES, 830).only("too-many-open-files 10.0.1.1");
+        new Ward()
+                .has(1, Metric.MOST_FILES, 1024)
+                .has(1, Metric.OPEN_FILES, 830)
+                .only("too-many-open-files 10.0.1.1");
         new Ward().silent(2, Silence.TIMEOUT).process(2, 900, Optional.empty()).only("too-many-open-files 10.0.1.2");
     }
 
@@ -236,7 +273,8 @@ final class LoadCausesTest {
         var ward = new Ward().withoutMetrics(2);
         ward.scene.host(2, host -> host.environment.put("ETCD_LISTEN_METRICS_URLS", "http://127.0.0.1:2381"));
 
-        assertThat(Ward.lines(ward.only("metrics-not-read cluster"))).containsExactly("curl -s http://127.0.0.1:2381/metrics");
+        assertThat(Ward.lines(ward.only("metrics-not-read cluster")))
+                .containsExactly("curl -s http://127.0.0.1:2381/metrics");
         assertThat(ward.atFirstSight().found()).isEmpty();
     }
 }

@@ -1,12 +1,12 @@
 package dev.quorate.core.detect;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.Test;
 
 /// The size of the database, and the versions.
@@ -16,12 +16,21 @@ final class QuotaCausesTest {
     @Test
     void a_full_database_that_was_never_compacted_gets_commands_and_the_setting() {
         var ward = new Ward().database(2048 * MIB, 2040 * MIB).everywhere(Metric.REVISION, 900_000);
-        ward.scene.alarm(Scene.id(2), Alarm.Kind.NOSPACE).host(1, host -> host.environmentFiles.add("/etc/default/etcd"));
+        ward.scene
+                .alarm(Scene.id(2), Alarm.Kind.NOSPACE)
+                .host(1, host -> host.environmentFiles.add("/etc/default/etcd"));
 
         assertThat(ward.found()).containsExactly("quota-exceeded cluster", "never-compacted cluster");
-        assertThat(Ward.lines(ward.findings().getFirst())).map(line -> line.replaceAll("etcdctl --endpoints=http://|:2379|--command\\S+ ", ""))
-                .containsExactly("10.0.1.2 compaction --physical 41", "10.0.1.2 defrag", "10.0.1.3 defrag", "10.0.1.1 defrag", "10.0.1.2 alarm disarm");
-        assertThat(ward.findings().getLast().cures().getFirst().words()).contains("ETCD_AUTO_COMPACTION_RETENTION in /etc/default/etcd");
+        assertThat(Ward.lines(ward.findings().getFirst()))
+                .map(line -> line.replaceAll("etcdctl --endpoints=http://|:2379|--command\\S+ ", ""))
+                .containsExactly(
+                        "10.0.1.2 compaction --physical 41",
+                        "10.0.1.2 defrag",
+                        "10.0.1.3 defrag",
+                        "10.0.1.1 defrag",
+                        "10.0.1.2 alarm disarm");
+        assertThat(ward.findings().getLast().cures().getFirst().words())
+                .contains("ETCD_AUTO_COMPACTION_RETENTION in /etc/default/etcd");
     }
 
     @Test
@@ -35,13 +44,18 @@ final class QuotaCausesTest {
 
     @Test
     void near_the_quota_no_history_is_given_up_if_defragmenting_is_enough() {
-        assertThat(Ward.lines(compacted(1800, 500).only("quota-near cluster"))).allMatch(line -> line.endsWith("defrag")).hasSize(3);
-        assertThat(Ward.lines(compacted(1800, 1790).only("quota-near cluster"))).anyMatch(line -> line.contains("compaction")).noneMatch(line -> line.contains("disarm"));
+        assertThat(Ward.lines(compacted(1800, 500).only("quota-near cluster")))
+                .allMatch(line -> line.endsWith("defrag"))
+                .hasSize(3);
+        assertThat(Ward.lines(compacted(1800, 1790).only("quota-near cluster")))
+                .anyMatch(line -> line.contains("compaction"))
+                .noneMatch(line -> line.contains("disarm"));
     }
 
     @Test
     void free_pages_are_only_a_note_and_only_if_they_are_many() {
-        assertThat(compacted(400, 100).only("mostly-free-pages cluster").matters()).isFalse();
+        assertThat(compacted(400, 100).only("mostly-free-pages cluster").matters())
+                .isFalse();
         assertThat(compacted(40, 1).found()).isEmpty();
     }
 
@@ -50,16 +64,21 @@ final class QuotaCausesTest {
         var ward = new Ward();
         ward.scene.version(3, "3.6.17");
 
-        assertThat(ward.only("versions-mixed cluster").summary()).contains("3.5.16 on 10.0.1.1 and 10.0.1.2; 3.6.17 on 10.0.1.3");
+        assertThat(ward.only("versions-mixed cluster").summary())
+                .contains("3.5.16 on 10.0.1.1 and 10.0.1.2; 3.6.17 on 10.0.1.3");
     }
 
     @Test
     void a_known_bug_matters_when_it_explains_what_is_seen() {
         var scene = Scene.of(1).version(1, "3.5.1");
-        assertThat(new KnownBugs().in(scene.state())).extracting(Finding::severity).containsExactly(Severity.NOTE);
+        assertThat(new KnownBugs().in(scene.state()))
+                .extracting(Finding::severity)
+                .containsExactly(Severity.NOTE);
 
         scene.alarm(Scene.id(1), Alarm.Kind.CORRUPT);
-        assertThat(new KnownBugs().in(scene.state())).extracting(Finding::severity).containsExactly(Severity.WARNING);
+        assertThat(new KnownBugs().in(scene.state()))
+                .extracting(Finding::severity)
+                .containsExactly(Severity.WARNING);
     }
 
     private static Ward compacted(long mib, long inUse) {

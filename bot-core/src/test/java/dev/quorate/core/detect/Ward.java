@@ -1,5 +1,7 @@
 package dev.quorate.core.detect;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
@@ -8,6 +10,7 @@ import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Metric;
@@ -18,6 +21,8 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Finding;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,11 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.quorate.core.cluster.HostExam.Role;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
 /// Three members that run, with metrics, log lines and certificates that a test changes. The metrics and lines are
@@ -105,8 +105,10 @@ final class Ward {
     /// Adds so many observations of this duration between the two samples.
     Ward syncs(int number, int count, double seconds) {
         var before = sample(second.get(number), Scene.AT).timesOf(Metric.WAL_FSYNC);
-        before.buckets().forEach((bound, total) -> second.get(number).add(Metric.WAL_FSYNC.word() + "_bucket{le=\""
-                + (bound.isInfinite() ? "+Inf" : bound) + "\"} " + (total + (seconds <= bound ? count : 0))));
+        before.buckets()
+                .forEach((bound, total) -> second.get(number)
+                        .add(Metric.WAL_FSYNC.word() + "_bucket{le=\"" + (bound.isInfinite() ? "+Inf" : bound) + "\"} "
+                                + (total + (seconds <= bound ? count : 0))));
         return this;
     }
 
@@ -119,7 +121,11 @@ final class Ward {
 
     /// Returns the real line of this version in which the pattern is found.
     String line(String pattern) {
-        return resource("logs/" + version + ".txt").lines().filter(Pattern.compile(pattern).asPredicate()).findFirst().orElseThrow();
+        return resource("logs/" + version + ".txt")
+                .lines()
+                .filter(Pattern.compile(pattern).asPredicate())
+                .findFirst()
+                .orElseThrow();
     }
 
     Ward logs(int number, int times, String line) {
@@ -127,20 +133,41 @@ final class Ward {
     }
 
     Ward logs(int number, int times, String line, Duration ago) {
-        logs.computeIfAbsent(number, _ -> new ArrayList<>()).addAll(Collections.nCopies(times, new LogLine(Scene.AT.minus(ago), line)));
+        logs.computeIfAbsent(number, _ -> new ArrayList<>())
+                .addAll(Collections.nCopies(times, new LogLine(Scene.AT.minus(ago), line)));
         return this;
     }
 
     Ward process(int number, long openFiles, Optional<HostExam.Throttling> throttling) {
-        processes.put(number, new HostExam.EtcdProcess(
-                1001, HostExam.EtcdProcess.State.RUNNING, Scene.AT.minus(Duration.ofDays(9)), 1 << 26, openFiles, 1024, throttling));
+        processes.put(
+                number,
+                new HostExam.EtcdProcess(
+                        1001,
+                        HostExam.EtcdProcess.State.RUNNING,
+                        Scene.AT.minus(Duration.ofDays(9)),
+                        1 << 26,
+                        openFiles,
+                        1024,
+                        throttling));
         return this;
     }
 
     Ward database(long bytes, long inUse) {
         for (var number = 1; number <= 3; number++) {
-            scene.status(number, was -> new EndpointView.Status(was.clusterId(), was.memberId(), was.version(), was.leader(),
-                    was.term(), was.raftIndex(), was.appliedIndex(), bytes, inUse, false, was.revision()));
+            scene.status(
+                    number,
+                    was -> new EndpointView.Status(
+                            was.clusterId(),
+                            was.memberId(),
+                            was.version(),
+                            was.leader(),
+                            was.term(),
+                            was.raftIndex(),
+                            was.appliedIndex(),
+                            bytes,
+                            inUse,
+                            false,
+                            was.revision()));
         }
         return this;
     }
@@ -161,7 +188,9 @@ final class Ward {
 
     Ward withoutSsh() {
         files.clear();
-        IntStream.rangeClosed(1, 3).forEach(number -> scene.host(number, host -> host.isUnreached(HostView.Obstacle.NOT_CONFIGURED, "", "")));
+        IntStream.rangeClosed(1, 3)
+                .forEach(number ->
+                        scene.host(number, host -> host.isUnreached(HostView.Obstacle.NOT_CONFIGURED, "", "")));
         return this;
     }
 
@@ -205,7 +234,10 @@ final class Ward {
         var chain = chain(certificate);
         var path = KUBEADM + role.name().toLowerCase(Locale.ROOT) + ".crt";
         files.computeIfAbsent(number, _ -> new EnumMap<>(Role.class))
-                .put(role, new Symptoms.Certificate(path, chain.from(), chain.until(), new TreeSet<>(chain.names()), Optional.of(chain)));
+                .put(
+                        role,
+                        new Symptoms.Certificate(
+                                path, chain.from(), chain.until(), new TreeSet<>(chain.names()), Optional.of(chain)));
         return this;
     }
 
@@ -232,21 +264,26 @@ final class Ward {
         for (var number = 1; number <= 3; number++) {
             var exam = new HostExam(logs.getOrDefault(number, List.of())).with(files.getOrDefault(number, Map.of()));
             hosts.put(Scene.address(number), processes.containsKey(number) ? exam.with(processes.get(number)) : exam);
-            var samples = List.of(sample(first.get(number), Scene.AT), sample(second.get(number), Scene.AT.plus(WINDOW)));
-            endpoints.put(state.endpoints().get(number - 1).endpoint(), new Vitals(
-                    credentials,
-                    clientPorts.getOrDefault(number, new Contact.Untried()),
-                    denial,
-                    samples.subList(0, withoutMetrics.contains(number) ? 0 : resampled ? 2 : 1),
-                    peerPorts.getOrDefault(number, new Contact.Untried()),
-                    resampled));
+            var samples =
+                    List.of(sample(first.get(number), Scene.AT), sample(second.get(number), Scene.AT.plus(WINDOW)));
+            endpoints.put(
+                    state.endpoints().get(number - 1).endpoint(),
+                    new Vitals(
+                            credentials,
+                            clientPorts.getOrDefault(number, new Contact.Untried()),
+                            denial,
+                            samples.subList(0, withoutMetrics.contains(number) ? 0 : resampled ? 2 : 1),
+                            peerPorts.getOrDefault(number, new Contact.Untried()),
+                            resampled));
         }
         return state.with(new Examination(hosts, endpoints));
     }
 
     /// Returns what all detectors find, as `code subject`.
     List<String> found() {
-        return findings().stream().map(finding -> finding.code().id() + " " + finding.subject().word()).toList();
+        return findings().stream()
+                .map(finding -> finding.code().id() + " " + finding.subject().word())
+                .toList();
     }
 
     /// Returns the only finding, which has to be this one.
@@ -256,7 +293,9 @@ final class Ward {
     }
 
     List<Finding> findings() {
-        return Detectors.in(seen()).stream().filter(finding -> !finding.code().id().equals("host-not-checked")).toList();
+        return Detectors.in(seen()).stream()
+                .filter(finding -> !finding.code().id().equals("host-not-checked"))
+                .toList();
     }
 
     static List<String> lines(Finding finding) {
