@@ -16,6 +16,7 @@ import dev.quorate.runbooks.move.MoveMember;
 import dev.quorate.runbooks.recover.RecoverCluster;
 import dev.quorate.runbooks.recover.RestoreCluster;
 import dev.quorate.runbooks.replace.ReplaceMember;
+import dev.quorate.runbooks.replace.ReplaceMembers;
 import dev.quorate.runbooks.shrink.RemoveMember;
 import java.util.List;
 
@@ -26,6 +27,7 @@ public final class Runbooks {
     public static List<Runbook> all() {
         return List.of(
                 new ReplaceMember(),
+                new ReplaceMembers(),
                 new AddMember(),
                 new PromoteMember(),
                 new PromoteProxy(),

@@ -47,7 +47,7 @@ logs() {
   case $unit:$container in
     kubelet.service:*) pod_logs; kubelet_log ;;
     # A pod whose manifest is gone or broken has no unit.
-    :) pod_logs; kubelet_log; say files "$(stat -L -c '%s %n' /etc/kubernetes/manifests /etc/kubernetes/manifests/etcd.yaml 2>/dev/null)" ;;
+    :) pod_logs; kubelet_log; say files "$(stat -L -c '%s %n' /etc/kubernetes/manifests /etc/kubernetes/manifests/etcd.yaml /var/lib/etcd*/member/wal/*.wal 2>/dev/null)" ;;
     :*) container_log ;;
     *)
       own=$(journal --lines=1500 --unit="$unit" | digest 3 300)

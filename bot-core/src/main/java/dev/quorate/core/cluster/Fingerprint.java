@@ -75,6 +75,11 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return MemberFact.parse(facts.getOrDefault("member/" + hexId, ""));
     }
 
+    /// Whether the endpoints did not agree on one cluster.
+    public boolean isSplit() {
+        return facts.getOrDefault("cluster", "").startsWith(BLIND);
+    }
+
     /// Checks whether this host had a member's log.
     public boolean hasLogOn(Address host) {
         return holdsLog(facts.getOrDefault("data/" + host, ""));

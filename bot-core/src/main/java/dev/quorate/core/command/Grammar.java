@@ -296,12 +296,25 @@ public final class Grammar {
                         return missing(command);
                     }
                 }
+                case Phrase.Slot(var name, var kind, _)
+                when kind == Phrase.Kind.MEMBERS -> {
+                    var listed = new ArrayList<>(List.of(word));
+                    while (!left.isEmpty() && !beginsClause(command, left.getFirst())) {
+                        listed.add(left.removeFirst());
+                    }
+                    slots.put(name, members(listed));
+                }
                 case Phrase.Slot(var name, var kind, _) -> slots.put(name, argument(kind, word));
             }
         }
         return left.isEmpty()
                 ? new ParsedCommand.Wanted(runbook.name(), cluster(rest), slots, rest.reason(), false)
                 : withReason(command, rest, left);
+    }
+
+    private static boolean beginsClause(Command command, String word) {
+        return command.phrase().parts().getLast() instanceof Phrase.Clause clause
+                && clause.word().equalsIgnoreCase(word);
     }
 
     /// Suggests `because`, since extra words after a complete command are most likely its reason.

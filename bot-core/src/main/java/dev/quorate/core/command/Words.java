@@ -24,7 +24,7 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
     }
 
     static Words of(String line) {
-        var text = shortened(line);
+        var text = Plurals.in(shortened(line));
         var because = indexOfWord(text, BECAUSE);
         var reason = text.substring(Math.min(because + BECAUSE.length(), text.length()));
         var words = new ArrayList<>(Arrays.stream(text.substring(0, because).split("[\\s,]+", -1))

@@ -118,6 +118,7 @@ final class BrokenKubelet implements HostCause {
                     .curedBy(correction(host)));
         }
         return files.contains(Container.MANIFESTS)
+                        && !(host.quorum().isPresent() && LeftoverEntry.isCleaned(host.address(), host.seen()))
                 ? Optional.of(manifest(host, "its manifest is missing")
                         .shownBy(host.read("There is no " + Container.MANIFEST + "."))
                         .curedBy(new Cure.ByHand(

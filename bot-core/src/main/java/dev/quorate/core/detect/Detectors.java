@@ -81,7 +81,13 @@ public final class Detectors {
     }
 
     private static List<Detector> ofMembership() {
-        return List.of();
+        return List.of(
+                new SplitCluster(),
+                new NeverStarted(),
+                new LeftoverEntry(),
+                new WrongPeerUrl(),
+                new ForgottenLearner(),
+                new EvenVoters());
     }
 
     private static List<Detector> ofLoad() {

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
@@ -68,9 +69,29 @@ final class ForeignData implements HostCause {
         return new DataCures(host)
                 .complete(OF_OTHER.on(
                                 host.address(), host.address() + " cannot join because its data is of another cluster.")
+                        .curedBy(settingAside(host, clear))
                         .shownBy(host.read("Its log is of cluster " + log.cluster()
                                 + ". The healthy members are cluster " + clear.id() + "."))
                         .shownBy(host.lastStart().clues(MISMATCH)));
+    }
+
+    /// A plan gives up only data that the cluster is known to have too. About any other a person decides.
+    private static List<Cure> settingAside(ExaminedHost host, ClusterHealth.Clear clear) {
+        return host
+                .unit()
+                .filter(_ -> !Stray.isCovered(host.seen(), clear, host.address()))
+                .<Cure>map(unit -> new Cure.ByHand(
+                        "Find out whose data that is. If nobody needs it on " + host.address()
+                                + ", set it aside. This deletes nothing.",
+                        unit.stopCommand(),
+                        new HostFocus(
+                                        host.address(),
+                                        unit.name(),
+                                        host.data().orElseThrow().path(),
+                                        unit.walDirectory().orElse(""))
+                                .moveAside("foreign")))
+                .stream()
+                .toList();
     }
 
     private static Finding ofRemoved(ExaminedHost host, HostView.WalIdentity log) {

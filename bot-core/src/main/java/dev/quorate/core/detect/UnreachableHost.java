@@ -79,9 +79,9 @@ final class UnreachableHost implements Detector {
                                 ? "The host may be down, or only cut off from me."
                                 : "The other members cannot reach it either.")
                         + " Its data is probably still there, and it catches up by itself when it is back.")
-                .curedBy(new Cure.ByHand("Check the power and the network of " + at
-                        + ", as in the console of its hypervisor or cloud. Only if it is gone for good"
-                        + " does its member need a new host."));
+                .curedBy(new Cure.ByHand(
+                        "Check the power and the network of " + at + ", as in the console of its hypervisor or cloud."))
+                .curedBy(GoneHost.cures(at, seen));
     }
 
     private static List<Clue> ofPeers(Address host, ClusterState seen) {

@@ -6,7 +6,6 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
@@ -22,6 +21,7 @@ import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.run.Mark;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -96,7 +96,7 @@ record StepAttempt(Plan plan, Mark mark) {
         if (empty.isPresent()) {
             return Optional.of("etcd on " + empty.get() + " has no log to start with");
         }
-        if (isBeyondGuarding() || givesBack() || hasNoQuorumToLose(seen)) {
+        if (isBeyondGuarding() || givesBack() || isAsUnclearAsApproved(seen)) {
             return Optional.empty();
         }
         return seen.health() instanceof ClusterHealth.Clear health
@@ -116,11 +116,14 @@ record StepAttempt(Plan plan, Mark mark) {
                 && (effects().host().isPresent() || effects().quorum() instanceof Change.AddVoter);
     }
 
-    /// A plan that was approved without a quorum repairs hosts without one. Its own checks protect the data.
-    private boolean hasNoQuorumToLose(ClusterState seen) {
+    /// A plan that was approved for a cluster without a quorum, or for a split one, works on hosts while that state
+    /// lasts. Its own checks protect the data.
+    private boolean isAsUnclearAsApproved(ClusterState seen) {
         return effects().host().isPresent()
-                && seen.health() instanceof ClusterHealth.NoQuorum
-                && Fingerprint.NO_QUORUM.equals(plan.fingerprint().facts().get("cluster"));
+                && !(seen.health() instanceof ClusterHealth.Clear)
+                && Objects.equals(
+                        seen.fingerprint().facts().get("cluster"),
+                        plan.fingerprint().facts().get("cluster"));
     }
 
     /// An undo restores a host even without a quorum, because its voter may be the missing one.

@@ -214,6 +214,9 @@ public sealed interface ClusterCheck extends Check {
 
     /// The learner's applied index is close to the leader's.
     record CaughtUp(Url peerUrl, long entriesBehind) implements ClusterCheck {
+        /// Applied entries that a learner may lack before we ask for its promotion; the server itself wants 90 %.
+        public static final long CLOSE_ENOUGH = 1000;
+
         @Override
         public String words() {
             return "the learner at " + peerUrl + " is less than " + entriesBehind + " entries behind the leader";

@@ -51,7 +51,7 @@ public final class Commands {
                 List.of(etcdctl.members());
             case RecoveryCheck.DownWithMore _, RecoveryCheck.MayServe _ -> List.of(etcdctl.status());
             case RecoveryCheck.StartedWith(var settings) -> proof(settings, etcdctl);
-            case CureCheck.ServesNobody _, CureCheck.SafeToStart _ -> List.of(etcdctl.status());
+            case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _ -> List.of(etcdctl.status());
             case CureCheck.Mounted(var host, var directory) -> List.of("ssh " + host + " findmnt " + directory);
             case CureCheck.OwnedBy _ -> List.of();
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.anybody());

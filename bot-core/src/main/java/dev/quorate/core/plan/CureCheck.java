@@ -1,10 +1,12 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.Stray;
 import java.util.Set;
 /// A check of the plans that repair a host and start its member from the data that it has.
 
@@ -60,6 +62,40 @@ public sealed interface CureCheck extends Check {
                         ? Verdict.holds(data.path() + " belongs to " + user)
                         : Verdict.not("files in " + data.path() + " belong to " + String.join(" and ", others));
             });
+        }
+    }
+
+    /// The cluster of one on this host has no higher revision than the real cluster. It is asked while it runs, and its
+    /// files are read once it is stopped.
+    record NotAhead(Address host) implements CureCheck {
+        @Override
+        public String words() {
+            return host + " has no higher revision than the other members";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Stray.in(seen)
+                    .filter(stray -> stray.host().equals(host))
+                    .map(stray -> compared(stray.revision(), stray.health()))
+                    .orElseGet(() -> Looking.clearly(
+                            seen,
+                            health -> Looking.atData(
+                                    seen,
+                                    host,
+                                    data -> data.database()
+                                            .map(stored -> compared(stored.revision(), health))
+                                            .orElseGet(() -> Verdict.not("I cannot read the revision on " + host)))));
+        }
+
+        private Verdict compared(long revision, ClusterHealth.Clear health) {
+            var both = host + " has revision " + revision + ", and the others have " + health.revision();
+            return revision > health.revision() ? Verdict.never(both) : Verdict.holds(both);
         }
     }
 

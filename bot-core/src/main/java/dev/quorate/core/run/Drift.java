@@ -91,6 +91,7 @@ public final class Drift {
         var leaving = leaving(plan, begun);
         var reborn = mayHaveRegainedQuorum(plan, begun, baseline)
                 || isStalled(plan, begun, now)
+                || isWholeAgain(plan, begun, baseline, now)
                 || isGivenUp(plan, begun, baseline);
         return baseline.differences(now).stream()
                 .filter(difference -> !(reborn && isAboutMembers(difference)))
@@ -185,6 +186,13 @@ public final class Drift {
     private static boolean mayHaveRegainedQuorum(Plan plan, int begun, Fingerprint baseline) {
         return isLost(baseline)
                 && effects(plan, begun).anyMatch(effects -> effects.starts().isPresent());
+    }
+
+    /// Once a step has stopped the member that was a cluster of its own, the others can be seen.
+    private static boolean isWholeAgain(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+        return baseline.isSplit()
+                && plan.clusterId().hex().equals(now.facts().get("cluster"))
+                && effects(plan, begun).anyMatch(Effects::stops);
     }
 
     /// Adding a voter to a lone voter costs the quorum until the new one has started. Undoing a lone start also leaves

@@ -521,6 +521,12 @@ class CheckTest {
                         host(SceneHost::wiped),
                         "never",
                         "holds no data"),
+                row(
+                        "stray ahead",
+                        new CureCheck.NotAhead(HOST),
+                        host(host -> host.holds(90, 99, Shared.NO)),
+                        "never",
+                        "revision 90"),
                 row("no rival", new HostCheck.RivalManifest(HOST, "/a", false), host(host -> {}), "holds", "not there"),
                 row("rival lost", new HostCheck.RivalManifest(HOST, "/a", true), host(host -> {}), "not", "not there"),
                 row("runs", new HostCheck.Runs(HOST, UNIT), host(host -> {}), "holds", "runs as process 1001"),

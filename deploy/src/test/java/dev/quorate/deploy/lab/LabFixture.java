@@ -78,6 +78,14 @@ final class LabFixture implements AutoCloseable {
         }
     }
 
+    /// Checks that the diagnosis names this plan, and has it approved and finished. No client counts meanwhile, because
+    /// there may be no quorum.
+    void follows(String cure) throws InterruptedException {
+        assertThat(bot.says("alice", "diagnose").text()).contains(cure);
+        var ended = bot.says("bob", "approve " + asked(cure));
+        assertThat(ended.code()).as("%s", ended).isZero();
+    }
+
     /// Checks that the ask is refused in one message that contains these words.
     void refuses(String ask, String... words) throws InterruptedException {
         var ended = bot.says("alice", ask);

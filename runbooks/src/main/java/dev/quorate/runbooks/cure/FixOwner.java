@@ -35,51 +35,51 @@ public final class FixOwner implements Runbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return Patient.of(
+        return HostRepair.of(
                 ask,
                 seen,
                 "change the owner",
-                patient -> patient.unmounted()
-                        .or(() -> needless(patient))
+                host -> host.unmounted()
+                        .or(() -> needless(host))
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> plan(patient)));
+                        .orElseGet(() -> plan(host)));
     }
 
-    private static Optional<Refusal> needless(Patient patient) {
-        var at = patient.at();
-        if (patient.strangeOwners().isEmpty()) {
-            return Optional.of(patient.refusals()
+    private static Optional<Refusal> needless(HostRepair host) {
+        var at = host.at();
+        if (host.strangeOwners().isEmpty()) {
+            return Optional.of(host.refusals()
                     .no(
-                            "I see no file in " + patient.place().data() + " on " + at
+                            "I see no file in " + host.place().data() + " on " + at
                                     + " whose owner keeps etcd from it.",
                             "Ask `diagnose " + at + "`."));
         }
-        return Optional.of(patient.place().unit().user())
-                .filter(_ -> patient.serves())
-                .map(user -> patient.refusals()
+        return Optional.of(host.place().unit().user())
+                .filter(_ -> host.serves())
+                .map(user -> host.refusals()
                         .no(
                                 "etcd on " + at + " serves clients, and this plan would stop it.",
                                 "It needs no stop for this. On " + at + ": `chown -hR " + user + ": "
-                                        + patient.place().data() + "`."));
+                                        + host.place().data() + "`."));
     }
 
     /// Data that must not be started still gets its owner: a new member could not write there either.
-    private static Plan plan(Patient patient) {
-        var at = patient.at();
-        var user = patient.place().unit().user();
-        var data = patient.place().data();
+    private static Plan plan(HostRepair host) {
+        var at = host.at();
+        var user = host.place().unit().user();
+        var data = host.place().data();
         var steps = new ArrayList<>(List.of(
-                patient.hold(),
-                patient.repair(
+                host.hold(),
+                host.fix(
                         "Give " + data + " on " + at + " to " + user,
                         new Action.ChangeOwner(at, data, user),
                         new CureCheck.OwnedBy(at, user))));
-        var remarks = new ArrayList<>(
-                List.of("Files in " + data + " belong to " + String.join(" and ", patient.strangeOwners())
+        var remarks =
+                new ArrayList<>(List.of("Files in " + data + " belong to " + String.join(" and ", host.strangeOwners())
                         + ", and etcd runs as " + user + ". `abort` does not change the owner back."));
-        var danger = patient.danger().filter(StartSafety.Danger::lasts);
-        steps.addAll(danger.isPresent() ? List.of(patient.release()) : patient.compareAndStart());
+        var danger = host.danger().filter(StartSafety.Danger::lasts);
+        steps.addAll(danger.isPresent() ? List.of(host.release()) : host.compareAndStart());
         danger.ifPresent(found -> remarks.add(found.why() + " " + found.instead() + " This plan leaves etcd stopped."));
-        return patient.plan("fix owner on " + at, remarks, steps);
+        return host.plan("fix owner on " + at, remarks, steps);
     }
 }

@@ -145,7 +145,7 @@ public final class FixPeerUrl implements Runbook {
                 60));
         var remarks = new ArrayList<>(List.of("The member list has "
                 + member.peerUrls().stream().map(Url::toString).collect(Collectors.joining(", ")) + ". "
-                + found.unit().name() + " on " + found.host() + " advertises " + url));
+                + found.unit().name() + " on " + found.host() + " advertises " + url + "."));
         if (found.unit().running()) {
             steps.add(VerifySteps.that(
                     now.ask(),
@@ -154,9 +154,9 @@ public final class FixPeerUrl implements Runbook {
                     60));
             remarks.add(
                     "I see the settings of the next start. If they were changed while etcd ran, ask `restart member "
-                            + found.host() + "` first");
+                            + found.host() + "` first.");
         } else {
-            remarks.add("etcd does not run there. Afterwards ask `start member " + found.host() + "`");
+            remarks.add("etcd does not run there. Afterwards ask `start member " + found.host() + "`.");
         }
         return now.planWithoutComparison(
                 "fix peer url of " + found.host() + " in " + now.ask().cluster(), List.of(), remarks, steps);

@@ -41,52 +41,52 @@ public final class MountDisk implements Runbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return Patient.of(
+        return HostRepair.of(
                 ask,
                 seen,
                 "mount a disk",
-                patient -> nothingToMount(patient)
-                        .or(() -> detached(patient))
-                        .or(() -> majorityBesideDisks(patient))
-                        .or(() -> usedFolder(patient))
+                host -> nothingToMount(host)
+                        .or(() -> detached(host))
+                        .or(() -> majorityBesideDisks(host))
+                        .or(() -> usedFolder(host))
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> plan(patient)));
+                        .orElseGet(() -> plan(host)));
     }
 
     /// An outer mount would hide an inner one, so it comes first.
-    private static List<Symptoms.AbsentMount> mounts(Patient patient) {
+    private static List<Symptoms.AbsentMount> mounts(HostRepair host) {
         var byDirectory = new TreeMap<String, Symptoms.AbsentMount>();
-        patient.facts().symptoms().absentMounts().forEach(mount -> byDirectory.put(mount.directory(), mount));
+        host.facts().symptoms().absentMounts().forEach(mount -> byDirectory.put(mount.directory(), mount));
         return List.copyOf(byDirectory.values());
     }
 
-    private static Optional<Refusal> nothingToMount(Patient patient) {
-        return Optional.of(patient.at())
-                .filter(_ -> mounts(patient).isEmpty())
-                .map(at -> patient.refusals()
+    private static Optional<Refusal> nothingToMount(HostRepair host) {
+        return Optional.of(host.at())
+                .filter(_ -> mounts(host).isEmpty())
+                .map(at -> host.refusals()
                         .no(
                                 "Neither /etc/fstab nor a mount unit on " + at + " has an unmounted disk for "
-                                        + patient.place().data() + ".",
+                                        + host.place().data() + ".",
                                 "Ask `diagnose " + at + "`."));
     }
 
-    private static Optional<Refusal> detached(Patient patient) {
-        return mounts(patient).stream()
+    private static Optional<Refusal> detached(HostRepair host) {
+        return mounts(host).stream()
                 .filter(mount -> !mount.present())
                 .findFirst()
-                .map(mount -> patient.refusals()
+                .map(mount -> host.refusals()
                         .no(
                                 mount.source() + " puts " + mount.device() + " at " + mount.directory() + ", and "
-                                        + patient.at() + " has no such device.",
+                                        + host.at() + " has no such device.",
                                 "Attach or unlock the disk, then ask again. If it is lost for good, correct "
-                                        + mount.source() + " and ask `diagnose " + patient.at() + "`."));
+                                        + mount.source() + " and ask `diagnose " + host.at() + "`."));
     }
 
-    private static Optional<Refusal> majorityBesideDisks(Patient patient) {
-        return patient.seen().health() instanceof ClusterHealth.Clear health
-                ? Optional.of(BesideDisk.in(patient.seen(), health))
+    private static Optional<Refusal> majorityBesideDisks(HostRepair host) {
+        return host.seen().health() instanceof ClusterHealth.Clear health
+                ? Optional.of(BesideDisk.in(host.seen(), health))
                         .filter(BesideDisk::isMajority)
-                        .map(found -> patient.refusals()
+                        .map(found -> host.refusals()
                                 .no(
                                         "The majority runs without its disks, on " + found.addresses()
                                                 + ". It may have begun empty, and would overwrite the data on"
@@ -97,48 +97,48 @@ public final class MountDisk implements Runbook {
     }
 
     /// A member that has taken writes in the folder has acknowledged more than its disk knows.
-    private static Optional<Refusal> usedFolder(Patient patient) {
-        var at = patient.at();
-        var mount = mounts(patient).getFirst();
-        var hasKeys = patient.facts()
+    private static Optional<Refusal> usedFolder(HostRepair host) {
+        var at = host.at();
+        var mount = mounts(host).getFirst();
+        var hasKeys = host.facts()
                         .data()
                         .flatMap(HostView.DataDirectory::database)
                         .filter(stored -> stored.revision() > 1)
                         .isPresent()
-                || patient.seen().answered().stream()
+                || host.seen().answered().stream()
                         .anyMatch(view -> view.endpoint().address().equals(at)
                                 && view.status().revision() > 1);
-        var isOurs = Lineage.logOn(patient.place().host())
-                .filter(patient.cluster()::equals)
+        var isOurs = Lineage.logOn(host.place().host())
+                .filter(host.cluster()::equals)
                 .isPresent();
         return Optional.of(mount)
-                .filter(_ -> patient.serves() || (hasKeys && isOurs))
-                .map(_ -> patient.refusals()
+                .filter(_ -> host.serves() || (hasKeys && isOurs))
+                .map(_ -> host.refusals()
                         .no(
                                 "etcd on " + at + " has data of this cluster in the folder below " + mount.directory()
                                         + ". The mount would hide it, and the disk may lack those writes.",
                                 "If the disk is not used any more, take it out of " + mount.source()
                                         + ". To use it, run `"
-                                        + patient.place().unit().stopCommand() + "` on " + at
+                                        + host.place().unit().stopCommand() + "` on " + at
                                         + " when the cluster can spare it, then `" + mount.command()
                                         + "`. Do not start etcd; ask `diagnose " + at + "`."));
     }
 
-    private static Plan plan(Patient patient) {
-        var at = patient.at();
-        var steps = new ArrayList<>(List.of(patient.hold()));
+    private static Plan plan(HostRepair host) {
+        var at = host.at();
+        var steps = new ArrayList<>(List.of(host.hold()));
         var remarks = new ArrayList<String>();
-        for (var mount : mounts(patient)) {
-            steps.add(patient.repair(
+        for (var mount : mounts(host)) {
+            steps.add(host.fix(
                     "Mount " + mount.directory() + " on " + at,
                     new Action.Mount(at, mount.directory(), !mount.unit().isEmpty()),
                     new CureCheck.Mounted(at, mount.directory())));
             remarks.add(mount.source() + " puts " + mount.device() + " at " + mount.directory()
                     + ". The mount hides what is in that folder now, and `abort` leaves it mounted.");
         }
-        steps.addAll(patient.compareAndStart());
+        steps.addAll(host.compareAndStart());
         remarks.add(
                 "etcd stays stopped if the disk is empty, is another member's, or has data that the cluster lacks.");
-        return patient.plan("mount disk on " + at, remarks, steps);
+        return host.plan("mount disk on " + at, remarks, steps);
     }
 }

@@ -33,46 +33,45 @@ public final class StartMember implements Runbook {
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
 
-        return Patient.of(
+        return HostRepair.of(
                 ask,
                 seen,
                 "start etcd",
-                patient -> running(patient)
-                        .or(patient::unmounted)
-                        .or(() -> owner(patient))
-                        .or(() -> patient.danger()
-                                .map(danger -> patient.refusals().no(danger.why(), danger.instead())))
+                host -> running(host)
+                        .or(host::unmounted)
+                        .or(() -> owner(host))
+                        .or(() -> host.danger().map(danger -> host.refusals().no(danger.why(), danger.instead())))
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> patient.plan("start member " + patient.at(), List.of(), steps(patient))));
+                        .orElseGet(() -> host.plan("start member " + host.at(), List.of(), steps(host))));
     }
 
-    private static Optional<Refusal> running(Patient patient) {
-        return Optional.of(patient.at())
-                .filter(_ -> patient.place().unit().running() || patient.serves())
-                .map(at -> patient.refusals()
+    private static Optional<Refusal> running(HostRepair host) {
+        return Optional.of(host.at())
+                .filter(_ -> host.place().unit().running() || host.serves())
+                .map(at -> host.refusals()
                         .no(
                                 "etcd runs on " + at + " already.",
-                                patient.serves()
+                                host.serves()
                                         ? "To restart it, ask `restart member " + at + "`."
                                         : "Ask `diagnose " + at + "` to see why it does not serve."));
     }
 
-    private static Optional<Refusal> owner(Patient patient) {
-        return Optional.of(patient.strangeOwners())
+    private static Optional<Refusal> owner(HostRepair host) {
+        return Optional.of(host.strangeOwners())
                 .filter(owners -> !owners.isEmpty())
-                .map(owners -> patient.refusals()
+                .map(owners -> host.refusals()
                         .no(
-                                "The data on " + patient.at() + " belongs to " + String.join(" and ", owners)
+                                "The data on " + host.at() + " belongs to " + String.join(" and ", owners)
                                         + ", and etcd runs as "
-                                        + patient.place().unit().user() + ".",
-                                "Ask `fix owner on " + patient.at() + "`."));
+                                        + host.place().unit().user() + ".",
+                                "Ask `fix owner on " + host.at() + "`."));
     }
 
     /// A unit that waits for its next restart is stopped first, so that it cannot start before the comparison.
-    private static List<Step> steps(Patient patient) {
-        return patient.place().unit().stopped()
-                ? List.of(patient.start())
-                : Stream.concat(Stream.of(patient.hold()), patient.compareAndStart().stream())
+    private static List<Step> steps(HostRepair host) {
+        return host.place().unit().stopped()
+                ? List.of(host.start())
+                : Stream.concat(Stream.of(host.hold()), host.compareAndStart().stream())
                         .toList();
     }
 }

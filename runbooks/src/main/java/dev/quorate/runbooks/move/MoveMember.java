@@ -77,7 +77,8 @@ public final class MoveMember implements Runbook {
                                             ? why
                                             : "unknown")
                                     + ".",
-                            "Ask `replace member " + old.where() + "` to bring it back on its own host.");
+                            "Ask `diagnose " + old.where() + "`. If it is dead for good, ask `replace member "
+                                    + old.where() + " with " + address + "`.");
         }
         if (now.nextLeader(old).isEmpty()) {
             return refusals.no(

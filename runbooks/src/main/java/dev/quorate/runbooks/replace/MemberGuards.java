@@ -102,7 +102,8 @@ final class MemberGuards {
                 "Another voter is in trouble too: " + other.where() + ", " + why + ". The cluster has "
                         + health.quorum().words() + ".",
                 "etcd adds no member while two voters are down. Bring " + other.where()
-                        + " back first. If it is gone for good, ask `remove member " + other.where() + "`.");
+                        + " back first. If both are lost, ask `replace member " + failed.where() + "," + other.where()
+                        + "`. To go on without " + other.where() + ", ask `remove member " + other.where() + "`.");
     }
 
     private static Optional<Refusal> anotherWithOtherData(PlanContext now, Member failed) {

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
@@ -60,10 +61,13 @@ public final class ReplaceMember implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
-            case Target.None(var refusal) -> removed(now, ask.target("X")).orElse(refusal);
-            case Target.One(var member) -> planFor(now, member);
-        });
+        return StrayReplacement.of(ask, seen)
+                .orElseGet(() -> Plans.withQuorum(ask, seen, now -> switch (ask.target("X")
+                        .in(now.health(), now.hostNames())) {
+                    case Target.None(var refusal) ->
+                        removed(now, ask.target("X")).orElse(refusal);
+                    case Target.One(var member) -> planFor(now, member);
+                }));
     }
 
     /// A user who names a host whose member was removed by hand wants that member back.
@@ -93,6 +97,7 @@ public final class ReplaceMember implements Runbook {
                 .keeps(failed.peerUrls().getFirst().address())
                 .or(() -> MemberGuards.refusal(now, failed))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.replace(now, failed)))
+                .or(() -> LostHost.refusal(now, refusals, failed))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(
                         failed.peerUrls().getFirst().address(),
@@ -101,16 +106,22 @@ public final class ReplaceMember implements Runbook {
                         place -> Leftovers.orElse(now, place.address(), () -> planOn(now, failed, place, refusals))));
     }
 
-    private static Planned planOn(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
+    /// Returns why the member should not be rebuilt on its own host.
+    static Optional<Refusal> unfit(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
         var guards = new HostGuards(refusals, now.seen(), place);
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
                 .or(() -> new SimplerRemedies(refusals, now.seen()).stopped(place))
                 .or(guards::unit)
                 .or(guards::directory)
-                .or(() -> guards.logOf(failed.id(), now.health().id()))
+                .or(() -> guards.logOf(failed.id(), now.health().id())
+                        .filter(_ -> !Stray.isCovered(now.seen(), now.health(), place.address())))
                 .or(() -> guards.runs(failed.peerUrls().getFirst()))
-                .or(() -> guards.spaceFor(now.version()))
+                .or(() -> guards.spaceFor(now.version()));
+    }
+
+    private static Planned planOn(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {
+        return unfit(now, failed, place, refusals)
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> Plans.joining(
                         now,

@@ -83,7 +83,7 @@ public final class RemoveMember implements Runbook {
                     when facts.owner() instanceof HostView.Foreign(var manager) ->
                         refusals.foreign(member.peerUrls().getFirst().address(), manager);
                     case HostView.Reached reached
-                    when reached.unit().isPresent() ->
+                    when reached.unit().isPresent() && !sharesItsHost(now, member) ->
                         onHost(
                                 now,
                                 refusals,
@@ -146,6 +146,18 @@ public final class RemoveMember implements Runbook {
                                 : plan(now, member, Optional.of(place))));
     }
 
+    /// Whether the etcd on the member's host is another, healthy member. The entry is then a leftover or a typo, and
+    /// that host must not be retired.
+    public static boolean sharesItsHost(PlanContext now, Member member) {
+        return !now.health().healthy(member)
+                && now.health().members().stream()
+                        .filter(now.health()::healthy)
+                        .flatMap(other -> now.seen().answeringAs(other.id()).stream())
+                        .anyMatch(view -> view.endpoint()
+                                .address()
+                                .equals(member.peerUrls().getFirst().address()));
+    }
+
     /// Whether a unit other than the one found runs the member. One that never started may just have wrong settings.
     private static boolean isElsewhere(HostGuards guards, Member member) {
         return member.started() && guards.runs(member.peerUrls().getFirst()).isPresent();
@@ -169,7 +181,7 @@ public final class RemoveMember implements Runbook {
     }
 
     /// A silent endpoint that belongs to no other member counts too. The member list may know it by another name.
-    private static boolean mayHaveBeenAsked(PlanContext now, Member member) {
+    public static boolean mayHaveBeenAsked(PlanContext now, Member member) {
         return now.seen().asked(member)
                 || now.seen().endpoints().stream()
                         .filter(EndpointView.Silent.class::isInstance)
@@ -221,7 +233,7 @@ public final class RemoveMember implements Runbook {
         if (member.learner()) {
             remarks.add(member.where() + " is a learner and has no vote.");
         }
-        if (!onHost) {
+        if (!onHost && !sharesItsHost(now, member)) {
             remarks.add("I cannot work on " + member.where()
                     + ", so I did not compare its data. Keep that data, and never start etcd there again.");
         }

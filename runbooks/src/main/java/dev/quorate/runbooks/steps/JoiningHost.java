@@ -62,7 +62,8 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
             return Optional.of(refusals.no(
                     "A voter is in trouble: " + String.join(", ", sick) + "; "
                             + now.health().quorum().words() + ".",
-                    "Bring it back first, or ask `replace member " + sick.getFirst() + "`."));
+                    "Bring " + sick.getFirst() + " back first. If its host is gone for good, ask `replace member "
+                            + sick.getFirst() + " with " + address + "`."));
         }
         var url = now.peerUrlAt(address);
         var learner = new Learners(now, refusals).forgotten();

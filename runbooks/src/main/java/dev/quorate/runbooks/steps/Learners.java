@@ -22,8 +22,7 @@ import java.util.Optional;
 
 /// Advice for a learner that somebody added and never promoted. It is one step away from being a healthy voter.
 public record Learners(PlanContext now, Refusals refusals) {
-    /// Applied entries that a learner may lack before we ask for its promotion; the server itself wants 90 %.
-    public static final long ENTRIES_BEHIND = 1000;
+    public static final long ENTRIES_BEHIND = ClusterCheck.CaughtUp.CLOSE_ENOUGH;
 
     /// Refuses if there is a learner, and says what to do with it before any member is removed or added.
     public Optional<Refusal> forgotten() {

@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 ///
 /// - `members`: without a quorum, those whose etcd runs count as healthy, because they vote as soon as there are enough
 
-record Patient(
+record HostRepair(
         Ask ask,
         ClusterState seen,
         Refusals refusals,
@@ -60,7 +60,7 @@ record Patient(
         Arithmetic members) {
 
     /// Finds the host that X names, and makes the plan if the host can be worked on. `verb` is as in "start etcd".
-    static Planned of(Ask ask, ClusterState seen, String verb, Function<Patient, Planned> plan) {
+    static Planned of(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
         var refusals = new Refusals("I did not plan to " + verb + " on " + ask.target("X") + ".");
         return ManifestCopies.on(
                 seen,
@@ -71,7 +71,7 @@ record Patient(
                 });
     }
 
-    private static Planned withQuorum(PlanContext now, Refusals refusals, Function<Patient, Planned> plan) {
+    private static Planned withQuorum(PlanContext now, Refusals refusals, Function<HostRepair, Planned> plan) {
         return switch (Named.member(now)) {
             case Target.None(var refusal) -> refusal;
             case Target.One(var member) -> {
@@ -83,7 +83,7 @@ record Patient(
                         host,
                         now.seen(),
                         refusals,
-                        place -> new Patient(
+                        place -> new HostRepair(
                                         now.ask(),
                                         now.seen(),
                                         refusals,
@@ -97,7 +97,7 @@ record Patient(
     }
 
     private static Planned withoutQuorum(
-            Ask ask, ClusterState seen, Refusals refusals, Function<Patient, Planned> plan) {
+            Ask ask, ClusterState seen, Refusals refusals, Function<HostRepair, Planned> plan) {
         var lost = new LostCluster(seen);
         var named = Stream.concat(
                         lost.named(ask.target("X")).stream(),
@@ -119,7 +119,7 @@ record Patient(
                 seen,
                 refusals,
                 place -> clusterId(seen)
-                        .map(id -> new Patient(
+                        .map(id -> new HostRepair(
                                         ask,
                                         seen,
                                         refusals,
@@ -168,7 +168,7 @@ record Patient(
                         && seen.host(host).flatMap(Lineage::logOn).isPresent());
     }
 
-    private Planned guarded(Function<Patient, Planned> plan) {
+    private Planned guarded(Function<HostRepair, Planned> plan) {
         var guards = new HostGuards(refusals, seen, place);
         return new Leftovers(ask, seen)
                 .plan(List.of(at()), members)
@@ -238,7 +238,7 @@ record Patient(
     }
 
     /// A repair of the held host. It stays done on the way back, so that the next look can read the member's data.
-    Step repair(String title, Action action, Check after) {
+    Step fix(String title, Action action, Check after) {
         return new Step(
                 title,
                 Risk.CHANGING,
@@ -296,7 +296,7 @@ record Patient(
         var after = Forecast.of(members, steps).last();
         if (!after.holds()) {
             remarks.add("The cluster has no quorum yet after this plan: " + after.healthy() + " of " + after.voters()
-                    + " members run, and it needs " + after.majority());
+                    + " members run, and it needs " + after.majority() + ".");
         }
         remarks.addAll(HostWarnings.of(seen));
         var version = seen.answered().stream()

@@ -1,0 +1,87 @@
+package dev.quorate.core.cluster;
+
+import java.util.Optional;
+
+/// A member's host that runs a cluster of its own beside a quorum that misses it. That happens when a snapshot is
+/// restored on one host alone, when it is started with force-new-cluster, and when a member that lists only itself
+/// loses its data.
+///
+/// - `member`: its entry in the list of the others
+/// - `rest`: the look as if the stray did not answer; `health` is that of this look
+public record Stray(EndpointView.Answered view, Member member, ClusterState rest, ClusterHealth.Clear health) {
+
+    public static Optional<Stray> in(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Blind
+                ? seen.answered().stream()
+                        .flatMap(view -> of(view, seen).stream())
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private static Optional<Stray> of(EndpointView.Answered view, ClusterState seen) {
+        if (!(view.reading() instanceof EndpointView.Current(_, var own, _)) || own.size() != 1) {
+            return Optional.empty();
+        }
+        var silent = new EndpointView.Silent(
+                view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, "it runs a cluster of its own");
+        var rest = seen.with(seen.endpoints().stream()
+                .map(one -> one.equals(view) ? silent : one)
+                .toList());
+        return rest.health() instanceof ClusterHealth.Clear health
+                        && health.quorum().holds()
+                ? health.members().stream()
+                        .filter(member -> member.isAt(view.endpoint().address()) && !health.healthy(member))
+                        .findFirst()
+                        .map(member -> new Stray(view, member, rest, health))
+                : Optional.empty();
+    }
+
+    /// Whether a host holds what a stopped stray leaves: data under another cluster id, whose newest change the cluster
+    /// has too. Any other data under such an id may be another cluster's only copy.
+    public static boolean isCovered(ClusterState seen, ClusterHealth.Clear health, Address host) {
+        return seen.facts(host)
+                .flatMap(HostView.Facts::data)
+                .filter(data -> data.wal()
+                        .filter(log -> !log.cluster().equals(health.id()))
+                        .isPresent())
+                .flatMap(HostView.DataDirectory::database)
+                .filter(stored -> stored.shared() == Shared.YES)
+                .isPresent();
+    }
+
+    public Address host() {
+        return view.endpoint().address();
+    }
+
+    public long revision() {
+        return Math.max(view.status().revision(), ((EndpointView.Current) view.reading()).revision());
+    }
+
+    public boolean isAhead() {
+        return revision() > health.revision();
+    }
+
+    /// Whether it has kept the cluster's id, as after force-new-cluster.
+    public boolean isForced() {
+        return view.status().clusterId().equals(health.id());
+    }
+
+    /// Whether the record says that the stray's data is the cluster's, as after a restore that the others missed.
+    public boolean isOnRecord() {
+        var lineage = rest.lineage();
+        return !isForced()
+                && (lineage.current().equals(Optional.of(view.status().clusterId())) || !lineage.accepts(health.id()));
+    }
+
+    /// Whether a plan may set its data aside and let its host rejoin.
+    public boolean canRejoin() {
+        return !isAhead()
+                && !isForced()
+                && !isOnRecord()
+                && new Copies(rest, health).lost().isEmpty();
+    }
+
+    public String words() {
+        return host() + " is at revision " + revision() + ", and the others are at revision " + health.revision() + ".";
+    }
+}

@@ -1,0 +1,104 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+
+/// The member list leads the others to a place where the member is not.
+final class WrongPeerUrl implements Detector {
+
+    static final Code WRONG = new Code(
+            "peer-url-wrong",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "The others log `dial tcp` errors for a member that runs.",
+            "Its peer URL in the member list has another port, scheme or host than its settings.",
+            "`fix peer url of X`.");
+
+    static final Code MOVED = new Code(
+            "address-changed",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "A member is unreachable after its host got a new address.",
+            "The member list still has the old address.",
+            "Correct its settings, then `fix peer url of X`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(WRONG, MOVED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                ? clear.voters().stream()
+                        .flatMap(member -> Whereabouts.of(seen, clear.id(), member).stream())
+                        .flatMap(found -> finding(found, clear, seen).stream())
+                        .toList()
+                : List.of();
+    }
+
+    private static Optional<Finding> finding(Whereabouts found, ClusterHealth.Clear clear, ClusterState seen) {
+        var member = found.member();
+        var at = found.host();
+        var listed = member.peerUrls().getFirst();
+        // A finding explains why a member is down only if it is about one of its listed addresses.
+        var subject = member.isAt(at) ? at : listed.address();
+        var isUp = clear.healthy(member);
+        var start = isUp || found.unit().running()
+                ? List.<Cure>of()
+                : List.<Cure>of(new Cure.Command("Then start etcd:", "start member " + at));
+        var fix = "fix peer url of " + at;
+        var moved = "The member at " + listed.host() + " has a new address, " + at + ".";
+        if (found.isMisaddressed()) {
+            var real = found.peerUrl().orElseThrow();
+            var finding = found.hasMoved()
+                    ? MOVED.on(subject, moved)
+                    : WRONG.on(subject, "The member list has a wrong peer URL for " + at + ".");
+            return Optional.of(finding.as(isUp && clear.members().size() == 1 ? Severity.NOTE : Severity.WARNING)
+                    .shownBy(Clue.read(
+                            seen.at(),
+                            "The member list has " + listed + ". "
+                                    + found.unit().name() + " on " + at + " advertises " + real + "."))
+                    .meaning("Other members cannot connect to it."
+                            + (isUp ? " It works over its own connections, but cannot receive a snapshot." : "")
+                            + " Its data needs no replacement.")
+                    .curedBy(new Cure.Command("Correct the member list:", fix))
+                    .curedBy(start));
+        }
+        return Optional.of(found)
+                .filter(_ -> !isUp && found.hasMoved() && isOneNetwork(clear, seen))
+                .map(_ -> MOVED.on(subject, moved)
+                        .shownBy(Clue.read(
+                                seen.at(),
+                                at + " holds the data of member " + member.id() + ". The member list has it at "
+                                        + listed + "."))
+                        .meaning("Its settings still name the old address. Its data needs no replacement.")
+                        .curedBy(
+                                new Cure.ByHand("Give the host its old address back. Or, on " + at + ", replace "
+                                        + listed.host() + " by " + at
+                                        + " in etcd's listen and advertise URLs and in its certificates, and"
+                                        + " run `systemctl daemon-reload`."),
+                                new Cure.Command("If you keep the new address, correct the member list:", fix))
+                        .curedBy(start));
+    }
+
+    /// Where the members talk over a network of their own, no host has the address at which I reach it.
+    private static boolean isOneNetwork(ClusterHealth.Clear clear, ClusterState seen) {
+        return clear.healthyVoters().stream()
+                .allMatch(voter -> seen.answeringAs(voter.id())
+                        .filter(view -> view.endpoint()
+                                .address()
+                                .equals(voter.peerUrls().getFirst().address()))
+                        .isPresent());
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quorate.runbooks.replace;
+
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
+import java.util.Optional;
+
+/// Refuses to rebuild a member on a host that is away or has no etcd any more, and names the ways that need neither.
+final class LostHost {
+
+    private LostHost() {}
+
+    static Optional<Refusal> refusal(PlanContext now, Refusals refusals, Member member) {
+        var at = member.where();
+        var elsewhere = Spares.in(now.seen()).stream()
+                        .findFirst()
+                        .map(spare -> "ask `replace member " + at + " with " + spare + "`.")
+                        .orElse("ask `replace member " + at + " with` and the address of a new host.")
+                + " Without a new host, ask `remove member " + at + "` now and `add member` later.";
+        return switch (now.seen().host(Succession.hostOf(member)).orElse(null)) {
+            case HostView.Unreached host
+            when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
+                Optional.of(refusals.no(
+                        "Its host cannot be worked on: " + host.why() + ".",
+                        host.instead() + " If it is gone for good, " + elsewhere));
+            case HostView.Reached(_, _, var facts)
+            when facts.owner() instanceof HostView.Nobody(var why) ->
+                Optional.of(refusals.no(
+                        "No unit on " + at + " owns etcd: " + why + ".",
+                        now.seen().hosts().stream()
+                                        .flatMap(host -> host.unit().stream())
+                                        .anyMatch(HostView.UnitFacts::isPod)
+                                ? "If the manifest was only moved, put it back. After `kubeadm reset`, ask `remove"
+                                        + " member "
+                                        + at + "`, then run `kubeadm join --control-plane` there."
+                                : "Install the unit there without starting it, then ask again. If etcd was taken off"
+                                        + " that host for good, "
+                                        + elsewhere));
+            case null, default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,193 @@
+package dev.quorate.runbooks.replace;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.shrink.RemoveMember;
+import dev.quorate.runbooks.steps.ByHand;
+import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.steps.Learners;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.SimplerRemedies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Replaces dead voters in one plan, each on its own host or on a new one. The grammar also brings
+/// `replace member X with Y` and `replace member X,Y` here.
+public final class ReplaceMembers implements Runbook {
+
+    @Override
+    public String name() {
+        return "replace-members";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("replace members X:MEMBERS [with Y:MEMBERS]");
+    }
+
+    @Override
+    public String summary() {
+        return "replace dead members X, on their own hosts or on the new hosts Y; both may be lists";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.HASHES);
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+        return ask.targets("X").size() == 1 && ask.targets("Y").isEmpty()
+                ? new ReplaceMember().plan(ask, seen)
+                : Plans.withQuorum(ask, seen, ReplaceMembers::plan);
+    }
+
+    private static Planned plan(PlanContext now) {
+        var dead = new ArrayList<Member>();
+        for (var target : now.ask().targets("X")) {
+            switch (target.in(now.health(), now.hostNames())) {
+                case Target.None(var refusal) -> {
+                    return refusal;
+                }
+                case Target.One(var member) -> dead.add(member);
+            }
+        }
+        var refusals = new Refusals("I did not plan to replace "
+                + dead.stream().map(Member::where).collect(Collectors.joining(" and ")) + ".");
+        var hosts = now.ask().targets("Y").isEmpty()
+                ? dead.stream().map(Succession::hostOf).toList()
+                : now.ask().targets("Y").stream()
+                        .map(target -> address(now, target))
+                        .toList();
+        return lists(refusals, dead, hosts)
+                .or(() -> first(dead, member -> notDead(now, refusals, member)))
+                .or(() -> first(dead, member -> new DataGuards(refusals, now).keeps(Succession.hostOf(member))))
+                .or(() -> new SimplerRemedies(refusals, now.seen()).ofCluster())
+                .or(() -> othersDown(now, refusals, dead))
+                .or(() -> new Learners(now, refusals).forgotten())
+                .or(() -> guarded(now, refusals, dead))
+                .or(() -> ByHand.of(now.seen(), refusals).map(_ -> withoutLogin(refusals, dead)))
+                .or(() -> first(hosts, host -> unconfigured(now, refusals, host)))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> new Succession(now, refusals, dead, hosts).plan());
+    }
+
+    private static <T> Optional<Refusal> first(List<T> all, Function<T, Optional<Refusal>> guard) {
+        return all.stream().flatMap(one -> guard.apply(one).stream()).findFirst();
+    }
+
+    /// A new host may also be named as it calls itself.
+    private static Address address(PlanContext now, Target target) {
+        var named = now.hostNames().entrySet().stream()
+                .filter(host -> host.getValue().equalsIgnoreCase(target.word()))
+                .map(Map.Entry::getKey)
+                .toList();
+        return named.size() == 1 ? named.getFirst() : new Address(target.word());
+    }
+
+    private static Optional<Refusal> lists(Refusals refusals, List<Member> dead, List<Address> hosts) {
+        if (Set.copyOf(dead).size() < dead.size() || Set.copyOf(hosts).size() < hosts.size()) {
+            return Optional.of(refusals.no("A member or a host is named twice.", "Name each once."));
+        }
+        return dead.size() == hosts.size()
+                ? Optional.empty()
+                : Optional.of(refusals.no(
+                        "Each member needs exactly one host after `with`.",
+                        "Name as many hosts as members, with commas between. A member's own host may be one of them."));
+    }
+
+    private static Optional<Refusal> notDead(PlanContext now, Refusals refusals, Member member) {
+        var at = member.where();
+        if (member.learner()) {
+            return Optional.of(
+                    refusals.no(at + " is a learner and has no vote to replace.", "Ask `remove member " + at + "`."));
+        }
+        if (now.seen().answeringAs(member.id()).isPresent()) {
+            var hosts = now.ask().targets("Y");
+            return Optional.of(refusals.no(
+                    at + " answers, and this plan is for dead members.",
+                    hosts.size() == 1 && now.health().healthy(member)
+                            ? "Ask `move member " + at + " to " + hosts.getFirst() + "`. That adds the new host first."
+                            : "Ask `diagnose " + at + "`."));
+        }
+        if (now.leads(member)) {
+            return Optional.of(refusals.no(
+                    at + " does not answer me, but the others follow it as their leader.",
+                    "Ask `diagnose " + at + "`."));
+        }
+        return member.started() && !RemoveMember.mayHaveBeenAsked(now, member)
+                ? Optional.of(refusals.no(
+                        "No endpoint in my configuration is at " + at + ", so it may be alive.",
+                        "Add it to the cluster's `endpoints`, run `systemctl reload quorate`, then ask again."))
+                : Optional.empty();
+    }
+
+    /// etcd adds no member while a voter is down.
+    private static Optional<Refusal> othersDown(PlanContext now, Refusals refusals, List<Member> dead) {
+        return now.health().voters().stream()
+                .filter(voter -> !now.health().healthy(voter) && !dead.contains(voter))
+                .findFirst()
+                .map(other -> refusals.no(
+                        other.where() + " is down too, and no member can join until it is back or removed.",
+                        "Ask `diagnose " + other.where()
+                                + "`. If it is lost too, name it with the others, with commas between."));
+    }
+
+    private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, List<Member> dead) {
+        var left = now.health();
+        for (var member : Succession.inOrderOfRemoval(dead)) {
+            var objection = Guard.objection(
+                    new Change.RemoveMember(member.id()),
+                    left,
+                    member.peerUrls().getFirst());
+            if (objection.isPresent()) {
+                return objection.map(found -> refusals.no(found.why(), found.instead()));
+            }
+            left = left.without(member.id());
+        }
+        return DataComparison.of(now.seen(), now.health()) instanceof DataComparison.Different different
+                ? Optional.of(refusals.no(
+                        "The healthy members hold different data: " + different.words() + ".", different.instead()))
+                : Optional.empty();
+    }
+
+    private static Refusal withoutLogin(Refusals refusals, List<Member> dead) {
+        return refusals.no(
+                "I have no SSH login for this cluster, so I cannot start a new member.",
+                "Ask "
+                        + dead.stream()
+                                .map(member -> "`remove member " + member.where() + "`")
+                                .collect(Collectors.joining(" and "))
+                        + ". Then `add member` prints the commands for a new host.");
+    }
+
+    private static Optional<Refusal> unconfigured(PlanContext now, Refusals refusals, Address host) {
+        return now.seen().host(host).isPresent()
+                ? Optional.empty()
+                : Optional.of(refusals.no(
+                        host + " is not in my configuration, and I connect only to configured hosts.",
+                        "Add `hosts: {\"" + host + "\": {}}` below `"
+                                + now.ask().cluster() + ":` in my configuration, or add it to the `hosts` there."
+                                + " Add its host key to the file that `known-hosts` names: `ssh-keyscan " + host
+                                + "` prints it."
+                                + " Then run `systemctl reload quorate` and ask again. No restart is needed."));
+    }
+}

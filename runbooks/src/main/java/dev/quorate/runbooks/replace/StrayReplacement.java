@@ -1,0 +1,102 @@
+package dev.quorate.runbooks.replace;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Stray;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.CureCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.SimplerRemedies;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Replaces a member whose host runs a cluster of its own. That etcd is stopped first, because nothing else can be
+/// done while the endpoints answer as two clusters.
+record StrayReplacement(Ask ask, ClusterState seen, Stray stray) {
+
+    /// Empty unless the ask names such a member.
+    static Optional<Planned> of(Ask ask, ClusterState seen) {
+        return Stray.in(seen)
+                .filter(stray -> ask.target("X")
+                        .in(stray.health(), new PlanContext(ask, stray.rest(), stray.health()).hostNames())
+                        .equals(new Target.One(stray.member())))
+                .map(stray -> Plans.withQuorum(ask, stray.rest(), new StrayReplacement(ask, seen, stray)::plan));
+    }
+
+    private Planned plan(PlanContext now) {
+        var member = stray.member();
+        var refusals = MemberGuards.refusals(member);
+        if (!stray.canRejoin()) {
+            return refusals.no(
+                    stray.host() + " runs a cluster of its own, and its data may be the one to keep. " + stray.words(),
+                    "Delete nothing, and ask `diagnose " + stray.host() + "`.");
+        }
+        var url = member.peerUrls().getFirst();
+        return EtcdHost.at(stray.host(), stray.rest(), refusals, place -> {
+            var guards = new HostGuards(refusals, stray.rest(), place);
+            return MemberGuards.refusal(now, member)
+                    .or(guards::unit)
+                    .or(guards::directory)
+                    .or(() -> guards.spaceFor(now.version()))
+                    .or(() -> new SimplerRemedies(refusals, stray.rest()).onHost(place))
+                    .<Planned>map(refusal -> refusal)
+                    .orElseGet(() -> Plans.joining(
+                            now,
+                            refusals,
+                            place,
+                            now.health().without(member.id()).members(),
+                            url,
+                            joining -> plan(now, joining)));
+        });
+    }
+
+    private Plan plan(PlanContext now, Joining joining) {
+        var at = stray.host();
+        var notAhead = new CureCheck.NotAhead(at);
+        var steps = new ArrayList<>(List.of(
+                HostSteps.hold(joining.place(), Risk.CHANGING, notAhead),
+                VerifySteps.that(ask, "Compare the revision on " + at + " with the others", notAhead, 60),
+                now.backup(),
+                now.remove(
+                        stray.member(),
+                        new ClusterCheck.StillDown(stray.member().id()))));
+        steps.addAll(joining.toVoterInItsPlace());
+        steps.add(now.verifyHealth(now.health().voters().size()));
+        steps.addAll(joining.tidy());
+        var remarks = new ArrayList<>(List.of(
+                at + " runs a cluster of its own. " + stray.words(),
+                "What clients wrote to " + at
+                        + " since it left will not be in the cluster. Its data is set aside, not deleted.",
+                "If somebody restored a snapshot there on purpose, ask them before you approve."));
+        remarks.addAll(HostWarnings.of(stray.rest()));
+        var plan = now.plan(
+                "replace member " + at + " in " + ask.cluster(),
+                List.of(joining.place().focus()),
+                remarks,
+                steps);
+        // The run begins in the state that was really seen, with the stray answering.
+        return new Plan(
+                plan.title(),
+                ask,
+                plan.clusterId(),
+                plan.versions(),
+                plan.observedAt(),
+                seen.fingerprint(),
+                plan.start(),
+                plan.focus(),
+                plan.remarks(),
+                plan.steps());
+    }
+}

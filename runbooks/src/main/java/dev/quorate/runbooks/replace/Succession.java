@@ -1,0 +1,237 @@
+package dev.quorate.runbooks.replace;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.DataCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.shrink.RemoveMember;
+import dev.quorate.runbooks.steps.DataGuards;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Joining;
+import dev.quorate.runbooks.steps.JoiningHost;
+import dev.quorate.runbooks.steps.Leftovers;
+import dev.quorate.runbooks.steps.MemberRemoval;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The plan in which dead voters leave and as many hosts join. All leave first: removing a dead voter never lowers
+/// the failure tolerance, and etcd refuses an add while one is listed. Then the hosts join one at a time.
+///
+/// - `hosts`: where the successors run. A dead member's own host is reused; its other hosts are retired
+record Succession(PlanContext now, Refusals refusals, List<Member> dead, List<Address> hosts) {
+
+    static Address hostOf(Member member) {
+        return member.peerUrls().getFirst().address();
+    }
+
+    /// A voter that never started blocks every other change.
+    static List<Member> inOrderOfRemoval(List<Member> dead) {
+        return dead.stream().sorted(Comparator.comparing(Member::started)).toList();
+    }
+
+    Planned plan() {
+        var touched = Stream.concat(hosts.stream(), dead.stream().map(Succession::hostOf))
+                .toList();
+        var left = now.health();
+        for (var member : dead) {
+            left = left.without(member.id());
+        }
+        var survivors = left;
+        return new Leftovers(now.ask(), now.seen())
+                .plan(touched, Arithmetic.of(now.health()))
+                .or(() -> dead.stream()
+                        .flatMap(member -> cannotRetire(member).stream())
+                        .findFirst())
+                .orElseGet(() -> joining(survivors, List.of()));
+    }
+
+    /// Plans the next host's joining for the cluster as it will be by then, and at last the whole plan.
+    private Planned joining(ClusterHealth.Clear then, List<Joining> planned) {
+        if (planned.size() == hosts.size()) {
+            return plan(planned);
+        }
+        var host = hosts.get(planned.size());
+        var later = new PlanContext(now.ask(), now.seen(), then);
+        Function<Joining, Planned> next = joining -> joining(
+                with(then, joining),
+                Stream.concat(planned.stream(), Stream.of(joining)).toList());
+        return formerlyOn(host)
+                .map(member -> inPlace(later, member, next))
+                .orElseGet(() -> new JoiningHost(later, refusals, host).joining(Optional.empty(), next));
+    }
+
+    private Planned inPlace(PlanContext later, Member member, Function<Joining, Planned> next) {
+        var url = member.peerUrls().getFirst();
+        return LostHost.refusal(now, refusals, member)
+                .or(() -> Guard.objection(later.adding(url), later.health(), url)
+                        .map(objection -> refusals.no(objection.why(), objection.instead())))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> EtcdHost.at(
+                        url.address(),
+                        now.seen(),
+                        refusals,
+                        place -> ReplaceMember.unfit(now, member, place, refusals)
+                                .<Planned>map(refusal -> refusal)
+                                .orElseGet(() -> Plans.joining(
+                                        later, refusals, place, later.health().members(), url, next))));
+    }
+
+    /// Adds a planned member. Its id is made up: it only becomes a name in the next one's `initial-cluster`, of which
+    /// etcd compares the URLs.
+    private static ClusterHealth.Clear with(ClusterHealth.Clear then, Joining joining) {
+        var member = new Member(
+                new MemberId(then.members().size() + 1),
+                joining.place().unit().memberName(),
+                List.of(joining.peerUrl()),
+                List.of(),
+                false);
+        var health = new TreeMap<>(then.health());
+        health.put(
+                member.id(),
+                Objects.requireNonNull(
+                        health.get(then.healthyVoters().getFirst().id())));
+        var members = Stream.concat(then.members().stream(), Stream.of(member)).toList();
+        return new ClusterHealth.Clear(
+                then.id(), members, then.leader(), then.term(), then.revision(), then.alarms(), health);
+    }
+
+    private Optional<Member> formerlyOn(Address host) {
+        return dead.stream().filter(member -> hostOf(member).equals(host)).findFirst();
+    }
+
+    /// Returns the old host of a member that moves, if it can be worked on and holds the member's data or none.
+    private Optional<EtcdHost> retired(Member member) {
+        return now.seen().host(hostOf(member)).orElse(null) instanceof HostView.Reached host
+                        && !hosts.contains(hostOf(member))
+                ? host.unit()
+                        .map(unit -> new EtcdHost(host, unit))
+                        .filter(place -> new HostGuards(refusals, now.seen(), place)
+                                .runs(member.peerUrls().getFirst())
+                                .isEmpty())
+                        .filter(_ -> !RemoveMember.sharesItsHost(now, member))
+                : Optional.empty();
+    }
+
+    private Optional<Refusal> cannotRetire(Member member) {
+        if (now.seen().facts(hostOf(member)).map(HostView.Facts::owner).orElse(null)
+                instanceof HostView.Foreign(var manager)) {
+            return Optional.of(refusals.foreign(hostOf(member), manager));
+        }
+        return retired(member).flatMap(place -> {
+            var guards = new HostGuards(refusals, now.seen(), place);
+            return guards.unit()
+                    .or(guards::directory)
+                    .or(() -> guards.logOf(member.id(), now.health().id()));
+        });
+    }
+
+    private Plan plan(List<Joining> joinings) {
+        var steps = new ArrayList<>(List.of(now.backup()));
+        steps.addAll(leaving(joinings));
+        var voters = now.health().voters().size() - dead.size();
+        for (var joining : joinings) {
+            if (formerlyOn(joining.place().address()).isEmpty()) {
+                steps.add(joining.fence(new ClusterCheck.NobodyAt(joining.peerUrl())));
+                steps.addAll(joining.toVoter());
+            } else {
+                steps.addAll(joining.toVoterInItsPlace());
+            }
+            steps.add(now.verifyHealth(++voters));
+            steps.addAll(joining.tidy());
+            if (!joining.equals(joinings.getLast())) {
+                steps.add(steps.removeLast()
+                        .sealing("the new member on " + joining.place().address() + " stays"));
+            }
+        }
+        var places = Stream.concat(
+                joinings.stream().map(Joining::place), dead.stream().flatMap(member -> retired(member).stream()));
+        return now.plan(title(), places.map(EtcdHost::focus).toList(), remarks(), steps);
+    }
+
+    /// Every reused host is stopped and compared before the first removal, so that a surprise on the second one comes
+    /// while nothing is lost.
+    private List<Step> leaving(List<Joining> joinings) {
+        var steps = new ArrayList<Step>();
+        joinings.forEach(joining -> formerlyOn(joining.place().address())
+                .ifPresent(member -> steps.add(joining.fence(new ClusterCheck.StillDown(member.id())))));
+        var order = inOrderOfRemoval(dead);
+        order.stream()
+                .skip(1)
+                .forEach(member -> steps.add(VerifySteps.that(
+                        now.ask(), "Verify that " + member.where() + " can be removed too", expendable(member), 30)));
+        order.forEach(
+                member -> steps.addAll(new MemberRemoval(now, member, retired(member)).removing(expendable(member))));
+        return steps;
+    }
+
+    /// The log of etcd 2 cannot be read until its unit is stopped, and a retired one is stopped after the removal.
+    private Check expendable(Member member) {
+        var isReadable =
+                hosts.contains(hostOf(member)) || (retired(member).isPresent() && now.generation() == Generation.V3);
+        return isReadable
+                ? new DataCheck.DownWithoutMore(member.id(), hostOf(member))
+                : new ClusterCheck.StillDown(member.id());
+    }
+
+    private String title() {
+        var isInPlace = hosts.stream().allMatch(host -> formerlyOn(host).isPresent());
+        return "replace member " + dead.stream().map(Member::where).collect(Collectors.joining(","))
+                + (isInPlace
+                        ? ""
+                        : " with " + hosts.stream().map(Address::value).collect(Collectors.joining(",")))
+                + " in " + now.ask().cluster();
+    }
+
+    private List<String> remarks() {
+        var remarks = new ArrayList<String>();
+        for (var member : dead) {
+            if (now.health().health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
+                remarks.add(member.where() + " is down: " + why + ".");
+            }
+            DataGuards.unconfirmed(now, member).ifPresent(doubt -> remarks.add(doubt + "."));
+            if (!hosts.contains(hostOf(member)) && retired(member).isEmpty()) {
+                remarks.add("I cannot stop etcd on " + member.where()
+                        + " or compare its data. If that host returns, the cluster rejects its old member.");
+            }
+        }
+        var newcomers = hosts.stream()
+                .filter(host -> formerlyOn(host).isEmpty())
+                .map(Address::value)
+                .toList();
+        if (!newcomers.isEmpty()) {
+            remarks.add("Afterwards put " + String.join(" and ", newcomers)
+                    + " into the endpoints of your clients and of my configuration, and take out "
+                    + dead.stream()
+                            .filter(member -> !hosts.contains(hostOf(member)))
+                            .map(Member::where)
+                            .collect(Collectors.joining(" and "))
+                    + ".");
+        }
+        remarks.addAll(HostWarnings.of(now.seen()));
+        return remarks;
+    }
+}
