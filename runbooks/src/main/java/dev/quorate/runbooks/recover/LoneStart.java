@@ -253,7 +253,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         remarks.add("Afterwards, restart every client that has a watch cache, such as kube-apiserver.");
         remarks.addAll(VersionHazards.remarks(List.of(version()), steps));
         remarks.addAll(cluster.remarks());
-        remarks.addAll(HostWarnings.of(cluster.seen()));
+        remarks.addAll(HostWarnings.of(cluster.seen(), Optional.of(at())));
         return remarks;
     }
 

@@ -119,13 +119,12 @@ public record DataGuards(Refusals refusals, PlanContext now) {
     }
 
     /// Names the hosts with data that the cluster lacks, for the card of a plan that leaves them alone.
-    static List<String> remarks(ClusterState seen) {
+    static List<String> remarks(ClusterState seen, Optional<Address> survivor) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return List.of();
         }
         var copies = new Copies(seen, health);
-        return copies.unique().stream()
-                .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
+        return copies.unique().stream().filter(host -> !survivor.equals(Optional.of(host))).map(host -> host + " has data that the cluster lacks: " + copies.words(host)
                         + ". Keep etcd stopped there, and see `recover cluster from " + host + "`.")
                 .toList();
     }

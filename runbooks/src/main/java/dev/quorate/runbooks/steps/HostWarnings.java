@@ -1,5 +1,7 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.Address;
+import java.util.Optional;
 import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -15,8 +17,10 @@ public final class HostWarnings {
 
     private HostWarnings() {}
 
-    public static List<String> of(ClusterState seen) {
-        var remarks = new ArrayList<>(DataGuards.remarks(seen));
+    public static List<String> of(ClusterState seen) { return of(seen, Optional.empty()); }
+
+/// `survivor` is the host whose data the plan brings back, so that there is nothing to advise about that data.
+public static List<String> of(ClusterState seen, Optional<Address> survivor) { var remarks = new ArrayList<>(DataGuards.remarks(seen, survivor));
         remarks.addAll(new KeptCopies(seen).stranded());
         if (seen.health() instanceof ClusterHealth.Clear health) {
             remarks.addAll(BesideDisk.in(seen, health).words());
