@@ -98,13 +98,21 @@ public final class Observer {
     /// A bot that has just started on a busy machine can use up both deadlines on its own TLS handshakes. So before
     /// it says "without quorum" of a majority whose etcd runs, these members get one long deadline.
     private boolean wasOurOwnDelay(ClusterState seen) throws InterruptedException {
+        // On such a machine SSH is late too, and then nothing shows whether etcd runs.
+        var isBlind = purpose == Patience.Purpose.DECISION
+                && seen.answered().isEmpty()
+                && !seen.hosts().isEmpty()
+                && seen.hosts().stream()
+                        .allMatch(host -> host instanceof HostView.Unreached gone
+                                && gone.obstacle() == HostView.Obstacle.TIMEOUT);
         var late = seen.endpoints().stream()
                 .filter(view ->
                         view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
                 .map(EndpointView::endpoint)
-                .filter(url -> seen.unit(url.address())
-                        .filter(HostView.UnitFacts::running)
-                        .isPresent())
+                .filter(url -> isBlind
+                        || seen.unit(url.address())
+                                .filter(HostView.UnitFacts::running)
+                                .isPresent())
                 .toList();
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)
                 || 2 * late.size() <= seen.endpoints().size()) {

@@ -77,7 +77,7 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
         return hosts.size() == doubtful.size() && hosts.stream().allMatch(Patience::isAway) ? Duration.ZERO : ONCE_MORE;
     }
 
-    /// Asks with a long deadline, and returns whether any of them answers. Those are no longer known as silent.
+    /// Asks with a long deadline, and returns whether any of them answers. Those are known as slow from then on.
     boolean answerAtLast(List<Url> endpoints) throws InterruptedException {
         var asked = endpoints.stream()
                 .map(endpoint -> threads.submit(() -> cluster.etcd().look(endpoint, AT_LAST)))
@@ -85,7 +85,10 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
         var answering = Observer.all(asked).stream()
                 .filter(EndpointView.Answered.class::isInstance)
                 .toList();
-        answering.forEach(view -> cluster.silences().endpoints.end(view.endpoint()));
+        answering.forEach(view -> {
+            cluster.silences().endpoints.end(view.endpoint());
+            cluster.silences().slow.prove(view.endpoint(), clock.elapsed());
+        });
         return !answering.isEmpty();
     }
 
@@ -94,9 +97,14 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
         for (var endpoint : endpoints) {
             var isKnown = cluster.silences().endpoints.has(endpoint, clock.elapsed());
             var deadline = isKnown && BRIEFLY.compareTo(patient) < 0 ? BRIEFLY : patient;
-            asked.add(threads.submit(() -> cluster.etcd().look(endpoint, deadline)));
+            var isSlow = !isKnown && cluster.silences().slow.has(endpoint, clock.elapsed());
+            asked.add(threads.submit(() -> cluster.etcd().look(endpoint, isSlow ? AT_LAST : deadline)));
         }
-        return Observer.all(asked);
+        var views = Observer.all(asked);
+        views.stream()
+                .filter(view -> reads(view) && view.evidence().took().compareTo(ENDPOINT) > 0)
+                .forEach(view -> cluster.silences().slow.prove(view.endpoint(), clock.elapsed()));
+        return views;
     }
 
     /// An endpoint that is late only at the second try keeps its first answer.

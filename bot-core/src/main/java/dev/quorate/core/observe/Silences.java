@@ -14,6 +14,9 @@ public final class Silences {
 
     final Of<Url> endpoints = new Of<>();
     final Of<Address> hosts = new Of<>();
+    /// Endpoints that have lately needed more than the usual deadline to answer. They get a long one.
+    final Of<Url> slow = new Of<>();
+
     /// Hosts that live, and twice let nobody log in.
     final Of<Address> logins = new Of<>();
 

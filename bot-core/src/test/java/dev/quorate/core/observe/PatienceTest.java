@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
@@ -98,6 +104,13 @@ final class PatienceTest {
     }
 
     @Test
+    void a_bot_that_needs_three_seconds_for_every_answer_still_sees_the_quorum() throws Exception {
+        var overloaded = new Watched(watched.inventory(), new SlowEtcd(cluster), cluster);
+
+        assertThat(new Observer(overloaded, clock).look(List.of()).health()).isInstanceOf(ClusterHealth.Clear.class);
+    }
+
+    @Test
     void a_member_that_has_answered_again_gets_two_tries_again() throws Exception {
         cluster.freeze(3);
         assertThat(healthy()).isEqualTo(2);
@@ -179,6 +192,34 @@ final class PatienceTest {
     private Duration waitForHost() throws InterruptedException {
         new Observer(watched, clock).look(List.of());
         return forHost;
+    }
+
+    private record SlowEtcd(EtcdPort etcd) implements EtcdPort {
+        @Override
+        public EndpointView look(Url endpoint, Duration deadline) {
+            var view = etcd.look(endpoint, deadline);
+            return deadline.toSeconds() < 3 ? late(view) : view;
+        }
+
+        @Override
+        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+            return etcd.hash(endpoint, revision, deadline);
+        }
+
+        @Override
+        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+            return etcd.has(change, endpoint, deadline);
+        }
+
+        @Override
+        public Outcome call(EtcdCall call, Url via, Duration deadline) {
+            return etcd.call(call, via, deadline);
+        }
+
+        @Override
+        public List<Snapshot> snapshots() {
+            return etcd.snapshots();
+        }
     }
 
     /// Notes the deadline of the last visit to the third host.

@@ -124,7 +124,9 @@ public record DataGuards(Refusals refusals, PlanContext now) {
             return List.of();
         }
         var copies = new Copies(seen, health);
-        return copies.unique().stream().filter(host -> !survivor.equals(Optional.of(host))).map(host -> host + " has data that the cluster lacks: " + copies.words(host)
+        return copies.unique().stream()
+                .filter(host -> !survivor.equals(Optional.of(host)))
+                .map(host -> host + " has data that the cluster lacks: " + copies.words(host)
                         + ". Keep etcd stopped there, and see `recover cluster from " + host + "`.")
                 .toList();
     }

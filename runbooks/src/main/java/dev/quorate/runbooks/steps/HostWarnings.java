@@ -1,7 +1,6 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
-import java.util.Optional;
 import dev.quorate.core.cluster.BesideDisk;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -10,6 +9,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// What the approver must know about the hosts and the steps do not show.
 public final class HostWarnings {
@@ -17,10 +17,13 @@ public final class HostWarnings {
 
     private HostWarnings() {}
 
-    public static List<String> of(ClusterState seen) { return of(seen, Optional.empty()); }
+    public static List<String> of(ClusterState seen) {
+        return of(seen, Optional.empty());
+    }
 
-/// `survivor` is the host whose data the plan brings back, so that there is nothing to advise about that data.
-public static List<String> of(ClusterState seen, Optional<Address> survivor) { var remarks = new ArrayList<>(DataGuards.remarks(seen, survivor));
+    /// `survivor` is the host whose data the plan brings back, so that there is nothing to advise about that data.
+    public static List<String> of(ClusterState seen, Optional<Address> survivor) {
+        var remarks = new ArrayList<>(DataGuards.remarks(seen, survivor));
         remarks.addAll(new KeptCopies(seen).stranded());
         if (seen.health() instanceof ClusterHealth.Clear health) {
             remarks.addAll(BesideDisk.in(seen, health).words());
