@@ -123,7 +123,8 @@ break_by_few_descriptors() {
   local pid open
   pid=$(etcd_pid "$1")
   open=("/proc/$pid/fd"/*)
-  prlimit --pid "$pid" --nofile=$((${#open[@]} + 8)):
+  # As etcd's own user, because root in a container may lack the right to limit others.
+  setpriv --reuid "$(stat -c %u "/proc/$pid")" --regid "$(stat -c %g "/proc/$pid")" --clear-groups prlimit --pid "$pid" --nofile=$((${#open[@]} + 8)):
   touch "$(directory_of "$1")/few-descriptors"
   say "etcd on $(name_of "$1") may open only 8 more files"
 }

@@ -64,6 +64,12 @@ public record Vitals(
                 : Optional.of(samples.getLast().minus(samples.getFirst()));
     }
 
+    /// Takes from a later reading what that has found.
+    public Vitals completedBy(Vitals later) {
+        var port = later.clientPort instanceof Contact.Untried ? clientPort : later.clientPort;
+        return new Vitals(later.credentials, port, later.denial.or(() -> denial), samples, peerPort, resampled);
+    }
+
     public Vitals sampledAgain(List<Metrics> all, Contact peer) {
         return new Vitals(credentials, clientPort, denial, all, peer, true);
     }

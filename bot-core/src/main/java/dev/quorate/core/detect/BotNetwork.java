@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.finding.Clue;
@@ -183,6 +184,16 @@ final class BotNetwork implements Detector {
         var runs = member.unit()
                 .filter(unit -> unit.running() && unit.activeState().equals("active"))
                 .isPresent();
+        // A member that is stopping closes its client port first. One that is frozen drops calls once its queue is
+        // full.
+        var frozen = seen.exam()
+                .of(member.host())
+                .flatMap(HostExam::process)
+                .filter(process -> process.state() != HostExam.EtcdProcess.State.RUNNING)
+                .isPresent();
+        if (frozen || (member.unit().isPresent() && !runs)) {
+            return Optional.empty();
+        }
         if (port instanceof Contact.Unreachable) {
             return Optional.of(Clue.read(seen.at(), "SSH to " + member.host() + " works, and shows etcd running."))
                     .filter(_ -> runs);

@@ -101,10 +101,9 @@ record EndpointExams(Watched cluster, Clock clock) {
     /// Adds what the first answer could not wait for. A member that defragments serves its metrics and nothing else.
     private Vitals completed(EndpointView view, ClusterState seen) {
         var endpoint = view.endpoint();
-        var known = seen.exam()
-                .of(endpoint)
-                .filter(vitals -> !(vitals.clientPort() instanceof Contact.Untried) || !isTls(endpoint))
-                .orElseGet(() -> cluster.etcd().vitals(endpoint, Set.of(Part.HANDSHAKE), LATER));
+        var first = seen.exam().of(endpoint).orElse(Vitals.NONE);
+        var missing = missing(view, first);
+        var known = missing.isEmpty() ? first : first.completedBy(cluster.etcd().vitals(endpoint, missing, LATER));
         if (known.clientPort() instanceof Contact.Unreachable && view instanceof EndpointView.Silent) {
             return known;
         }
@@ -114,6 +113,22 @@ record EndpointExams(Watched cluster, Clock clock) {
                         .clientPort())
                 .orElseGet(Contact.Untried::new);
         return known.sampledAgain(known.samples().isEmpty() ? sample(endpoint, seen) : known.samples(), peer);
+    }
+
+    private static Set<Part> missing(EndpointView view, Vitals first) {
+        var untried = first.clientPort() instanceof Contact.Untried;
+        var unfinished = untried || first.clientPort() instanceof Contact.Open;
+        var wanted = switch (view) {
+            case EndpointView.Answered _ -> unfinished && isTls(view.endpoint());
+            case EndpointView.Silent silent ->
+                switch (silent.kind()) {
+                    case TLS, OTHER -> unfinished;
+                    case TIMEOUT, REFUSED -> untried;
+                    case DENIED -> first.denial().isEmpty();
+                };
+        };
+        var denied = view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED;
+        return wanted ? Set.of(denied ? Part.DENIAL : Part.HANDSHAKE) : Set.of();
     }
 
     private List<Metrics> sample(Url endpoint, ClusterState seen) {

@@ -224,5 +224,12 @@ final class AccessCausesTest {
 
         assertThat(ward.goes(1, contact, 0, 0).found()).isEmpty();
         ward.goes(1, contact, 1, 1).only("bot-blocked-from-client-port 10.0.1.2");
+
+        var stopping = new Ward()
+                .silent(2, Silence.REFUSED)
+                .port(2, new Contact.Refused())
+                .goes(1, contact, 1, 1);
+        stopping.scene.host(2, host -> host.activeState = "deactivating");
+        assertThat(stopping.findings()).noneMatch(found -> found.layer() == Layer.BOT);
     }
 }
