@@ -34,8 +34,13 @@ final class SqliteFile {
     }
 
     static DataSource forReading(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
+        if (Files.notExists(file) || Files.isDirectory(file)) {
             throw new JournalException("there is no journal " + file);
+        }
+        // Behind a closed folder, a file is neither known to exist nor known not to.
+        if (!Files.isReadable(file)) {
+            throw new JournalException(
+                    "you may not read the journal " + file + ". Run this with sudo, or as the bot's user.");
         }
         unpackInto(nativeCode(file));
         var config = new SQLiteConfig();

@@ -49,7 +49,7 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
         var read = switch (mode.text("socket or http")) {
             case "socket" -> socket(section);
             case "http" -> http(section);
-            default -> throw mode.wrong("not known; write socket or http");
+            default -> throw mode.wrong("unknown value; write socket or http");
         };
         return new SlackService(
                 read,

@@ -27,12 +27,12 @@ final class ChatFindings {
         if (!configuration.people().hasAccountsOn("unix")) {
             findings.add(CheckLine.warn(
                     "console: nobody under people has a unix account",
-                    "write unix: LOGIN for each person who should use it"));
+                    "add unix: LOGIN to each person who should use the console"));
         }
         if (console.allowAs()) {
             findings.add(CheckLine.warn(
-                    "console: allow-as lets root speak as any person, so two people may be one",
-                    "remove allow-as outside of drills"));
+                    "console: allow-as lets root speak as anybody, so root can approve its own plans",
+                    "remove allow-as, unless this bot is only for drills"));
         }
         return findings;
     }
@@ -47,9 +47,9 @@ final class ChatFindings {
         }
         if (!folder.equals(socket.getParent())) {
             return CheckLine.warn(
-                    name + ": " + socket.getParent() + " is not there; the one that `serve` makes is open to "
-                            + System.getProperty("user.name") + "'s own group only",
-                    "make it for a group that has everybody under people: `install -d -m 0750 -g GROUP "
+                    name + ": " + socket.getParent() + " does not exist. `serve` will create it, open only to "
+                            + System.getProperty("user.name") + "'s group",
+                    "create it for a group that contains all configured people: `install -d -m 0750 -g GROUP "
                             + socket.getParent() + "`");
         }
         return CheckLine.ok(name + ": "

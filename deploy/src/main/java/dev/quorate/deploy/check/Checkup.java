@@ -144,12 +144,12 @@ public final class Checkup {
         } catch (TimeoutException e) {
             return List.of(CheckLine.fail(
                     part.name() + ": no answer within " + within.toSeconds() + " s",
-                    "check the network on the way, then run the check again"));
+                    "check the network, then run the check again"));
         } catch (ExecutionException e) {
             LOG.debug("{} could not be tried", part.name(), e);
             return List.of(CheckLine.fail(
-                    part.name() + ": could not be tried; this is a fault of Quorate",
-                    "run again with QUORATE_LOG=debug and report what it prints"));
+                    part.name() + ": not checked, because of an internal error",
+                    "run this again with QUORATE_LOG=debug, and report the output as a bug"));
         }
     }
 }

@@ -45,7 +45,7 @@ record DrillFindings(ClusterState seen) {
                 findings.add(CheckLine.warn(
                         about("`replace member` needs three voters; with " + voters
                                 + ", one failure stops the cluster"),
-                        "add members, or count on `recover cluster` and `restore cluster`"));
+                        "add members; until then only `recover cluster` and `restore cluster` can repair it"));
             }
         }
         if (tried.health().healthyVoters().size() < voters) {

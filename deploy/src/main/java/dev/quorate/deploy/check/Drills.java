@@ -91,10 +91,11 @@ public final class Drills {
         return pair.overlap() instanceof Overlap.Same(var why)
                 ? CheckLine.fail(
                         "cluster " + pair.later() + ": it is the same etcd as " + pair.earlier() + "; " + why,
-                        "keep one entry, with the rooms of both; or correct the endpoints")
+                        "correct the endpoints, or merge both entries into one with the rooms of both")
                 : CheckLine.warn(
-                        "cluster " + pair.later() + ": I cannot tell it from " + pair.earlier()
-                                + ", which has the same id, leader and revision, so they run one after the other",
-                        "if they are one etcd, keep one entry; if not, `ssh` for both tells them apart");
+                        "cluster " + pair.later() + ": it may be the same etcd as " + pair.earlier()
+                                + ". Both have the same id, leader and revision. Their plans will run one at a time",
+                        "if they are the same, remove one entry; otherwise add `ssh` to both, so that I can tell them"
+                                + " apart");
     }
 }

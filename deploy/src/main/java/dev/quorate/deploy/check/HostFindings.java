@@ -27,7 +27,7 @@ record HostFindings(ClusterName cluster) {
         return switch (view) {
             case Unreached(_, _, var obstacle, var why, _)
             when obstacle == HostView.Obstacle.NOT_CONFIGURED ->
-                List.of(CheckLine.ok(name + ": not looked at, " + why));
+                List.of(CheckLine.ok(name + ": not checked, because " + why));
             case Unreached(_, _, _, var why, var instead) ->
                 List.of(CheckLine.fail(name + ": " + why, instead));
             case Reached(_, var evidence, var facts) ->
@@ -40,18 +40,18 @@ record HostFindings(ClusterName cluster) {
         findings.add(owner(name, facts, millis));
         if (facts.skew().abs().compareTo(MOST_SKEW) > 0) {
             findings.add(CheckLine.warn(
-                    name + ": its clock is " + seconds(facts.skew()) + " off ours",
-                    "let time synchronization run on both; leases and times in the record depend on it"));
+                    name + ": its clock is " + seconds(facts.skew()) + " off this machine's",
+                    "turn on time synchronization on both machines"));
         }
         if (facts.data().isPresent() && facts.freeBytes() < LITTLE_SPACE) {
             findings.add(CheckLine.warn(
                     name + ": " + (facts.freeBytes() >> 20) + " MiB free for the data directory",
-                    "make room; a new member copies the whole store"));
+                    "free some space; a new member needs room for the whole database"));
         }
         if (facts.owner() instanceof Unit && facts.restorer().isEmpty()) {
             findings.add(CheckLine.warn(
                     name + ": no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin, /usr/local/bin or /opt/bin",
-                    "put the one of its etcd's version there; `restore cluster` needs it"));
+                    "install it in the same version as etcd; `restore cluster` needs it"));
         }
         if (facts.owner() instanceof Unit(var unit)) {
             findings.addAll(unit(name, unit));
@@ -65,12 +65,12 @@ record HostFindings(ClusterName cluster) {
                 CheckLine.ok(name + ": login, sudo, " + state(unit) + data(facts) + ", " + millis + " ms");
             case Foreign(var owner) ->
                 CheckLine.warn(
-                        name + ": login, sudo; " + owner + " runs etcd here and would undo what we do",
+                        name + ": login, sudo; " + owner + " manages this etcd and would undo a repair",
                         "replace members of this cluster with the tools of " + owner);
             case Nobody(var why) ->
                 CheckLine.warn(
                         name + ": login, sudo; no etcd was found: " + why,
-                        "install etcd's unit there before a member is put on it");
+                        "install etcd's systemd unit before this host becomes a member");
         };
     }
 
@@ -92,7 +92,7 @@ record HostFindings(ClusterName cluster) {
         var findings = new ArrayList<CheckLine>();
         if (unit.needsReload()) {
             findings.add(CheckLine.warn(
-                    name + ": files of " + unit.name() + " changed and systemd has not read them",
+                    name + ": files of " + unit.name() + " have changed, and systemd has not reloaded them",
                     "read the change, then run `sudo systemctl daemon-reload` there"));
         }
         if (unit.masked()) {
@@ -102,7 +102,7 @@ record HostFindings(ClusterName cluster) {
         }
         if (unit.crashLoops()) {
             findings.add(CheckLine.warn(
-                    name + ": " + unit.name() + " was restarted " + unit.restarts() + " times and is about to be again",
+                    name + ": " + unit.name() + " was restarted " + unit.restarts() + " times and is in a crash loop",
                     "read `journalctl -u " + unit.name() + "` there"));
         }
         unit.dropIns().stream()

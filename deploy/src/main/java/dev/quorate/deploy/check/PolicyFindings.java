@@ -20,14 +20,15 @@ final class PolicyFindings {
     private static CheckLine rule(Configuration configuration, Risk risk) {
         var rule = configuration.policy().rule(risk);
         var allowed = configuration.people().countIn(rule.from());
-        var what = "policy " + risk.word() + ": " + rule.approvals() + " of " + groups(rule) + ", where " + allowed
-                + (allowed == 1 ? " person is" : " people are");
+        var what = "policy " + risk.word() + ": needs " + rule.approvals()
+                + (rule.approvals() == 1 ? " approval" : " approvals") + " from " + groups(rule) + ", which has "
+                + allowed + (allowed == 1 ? " person" : " people");
         if (allowed < rule.approvals()) {
             return CheckLine.warn(what + "; such a plan can never run", "add people to " + groups(rule));
         }
         return allowed == rule.approvals()
                 ? CheckLine.warn(
-                        what + "; when one of them asks, the others are too few",
+                        what + "; if one of them asks, too few are left to approve",
                         "add " + (rule.approvals() + 1 - allowed) + " more to " + groups(rule))
                 : CheckLine.ok(what);
     }

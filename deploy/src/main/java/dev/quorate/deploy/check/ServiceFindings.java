@@ -28,7 +28,7 @@ final class ServiceFindings {
         try {
             service.examine(rooms, clock).forEach(result -> findings.add(finding(chat + ": " + result.what(), result)));
         } catch (IOException e) {
-            findings.add(CheckLine.fail(chat + ": " + e.getMessage(), "write its file again"));
+            findings.add(CheckLine.fail(chat + ": " + e.getMessage(), "put the token into that file"));
         }
         return findings;
     }

@@ -38,12 +38,13 @@ final class StoreFindings {
         } catch (JournalException e) {
             findings.add(CheckLine.fail(
                     "store: " + e.getMessage(),
-                    "an empty database gets its tables when the first bot starts; else look at the server"));
+                    "check the database server; if the database is new, the first start of the bot creates its"
+                            + " tables"));
         }
         if (store.key().isEmpty()) {
             findings.add(CheckLine.warn(
-                    "store: whoever can write the database can speak and vote as anybody",
-                    "write store-key-file, the same key for each bot; openssl rand -hex 32 makes one"));
+                    "store: anybody who can write to the database can ask and approve as any person",
+                    "set store-key-file, with the same key for all bots; create a key with `openssl rand -hex 32`"));
         }
         findings.add(space(existing(store.folder())));
         return findings;
@@ -64,7 +65,7 @@ final class StoreFindings {
 
     private static CheckLine missing(Path file, Path folder) {
         return Files.isDirectory(folder) && Files.isWritable(folder)
-                ? CheckLine.ok("store " + file + ": will be made at the first start")
+                ? CheckLine.ok("store " + file + ": will be created at the first start")
                 : notWritable(file, folder);
     }
 
@@ -76,7 +77,8 @@ final class StoreFindings {
             return onRecord("store " + file, journal);
         } catch (JournalException e) {
             return CheckLine.fail(
-                    "store " + file + ": " + e.getMessage(), "repair or restore it before the bot is started");
+                    "store " + file + ": " + e.getMessage(),
+                    "keep a copy of the file, then repair it or restore a backup");
         }
     }
 
@@ -90,17 +92,17 @@ final class StoreFindings {
         try {
             return space(new StateDisk(folder).room());
         } catch (JournalException e) {
-            return CheckLine.fail("store: " + e.getMessage(), "no run is started on such a disk");
+            return CheckLine.fail("store: " + e.getMessage(), "check the store's disk; until then no run can start");
         }
     }
 
     static CheckLine space(Disk.Room room) {
         var what = "store: " + room.text();
         if (room.isShort()) {
-            return CheckLine.fail(what, "make room; no run is started where less than " + room.needed() + " are free");
+            return CheckLine.fail(what, "free some space; no run starts unless " + room.needed() + " are free");
         }
         return room.freeBytes() < LITTLE_SPACE
-                ? CheckLine.warn(what, "make room; snapshots of the clusters are kept there")
+                ? CheckLine.warn(what, "free some space; the clusters' snapshots are saved there")
                 : CheckLine.ok(what);
     }
 

@@ -88,8 +88,8 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
         written.grant()
                 .ifPresent(command -> lines.addAll(List.of(
                         "",
-                        "I have changed no host. This gives the bot root there: it adds the bot's key to these logins,"
-                                + " and lets them sudo without a password:",
+                        "I have changed no host. The next command gives the bot root on them. It adds the bot's key to"
+                                + " these logins, and allows them sudo without a password:",
                         "  " + command)));
         lines.addAll(List.of(
                 "",
@@ -97,8 +97,7 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
                         + "` talks to it:",
                 written.forService()
                         ? "  sudo systemctl enable --now quorate && for login in " + String.join(" ", written.people())
-                                + "; do sudo usermod -aG quorate $login; done   # the group counts from their next"
-                                + " login"
+                                + "; do sudo usermod -aG quorate $login; done   # they must log in again"
                         : "  " + Usage.again("serve", config),
                 "",
                 "next: " + Usage.again("health", config)));

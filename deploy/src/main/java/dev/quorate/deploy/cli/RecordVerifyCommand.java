@@ -43,8 +43,8 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
     /// Returns a caveat for checkpoints from older versions, which lack the hash over the run.
     private static String unproven(Optional<Checkpoint> witness) {
         return witness.filter(kept -> kept.ofRun().isEmpty())
-                .map(kept -> "; of its events, the checkpoint proves the one at " + kept.position()
-                        + " alone: verify the store with it for the others")
+                .map(kept -> ". This old checkpoint proves only the event at " + kept.position()
+                        + ". To prove the others, verify the store with it.")
                 .orElse("");
     }
 
@@ -57,8 +57,9 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
     private int told(String what, Verification verification, String but) {
         return switch (verification) {
             case Verification.Whole(var last) ->
-                streams.print(List.of(what + " fits its hashes, up to " + last.position() + ":" + last.head() + but));
-            case Verification.Broken(var first) -> streams.failed(what + " does not fit its hashes. " + first);
+                streams.print(
+                        List.of(what + " matches its hashes, up to " + last.position() + ":" + last.head() + but));
+            case Verification.Broken(var first) -> streams.failed(what + " does not match its hashes. " + first);
         };
     }
 }

@@ -90,7 +90,7 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
         var code = say("bob", "approve " + plan);
         streams.print(List.of(
                 "",
-                "That cluster was in memory; nothing real was touched. Its post-mortem page:",
+                "That cluster was simulated; nothing real was touched. To read its post-mortem:",
                 "  quorate record export " + plan + " --config " + config + " --format html > rehearsal.html",
                 "next: " + (Files.exists(Usage.CONFIG) ? "sudo " : "")
                         + "quorate init ENDPOINT   (a member of your own cluster, as in 10.0.1.1:2379)"));

@@ -65,9 +65,15 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
                     .orElse(call.hints());
             return run(new Discovery(hints, System.getenv(), streams.dialog(), clock).find());
         }
+        var config = call.config().orElse(Usage.CONFIG);
         try {
-            return run(ConfigurationFile.read(call.config().orElse(Usage.CONFIG)));
+            return run(ConfigurationFile.read(config));
         } catch (InvalidValue e) {
+            if (ConfigurationFile.belongsToAnotherUser(config)) {
+                return streams.misused("quorate: Only root and the bot's user can use the keys in "
+                        + Escaped.line(config.toString()) + ". Ask the running bot instead:\n  "
+                        + Usage.again("chat -c " + question.phrase().head(), config));
+            }
             return streams.misused(e.getMessage() + "\nWithout that file: `quorate "
                     + question.phrase().head() + " --endpoints HOST`, or `quorate chat -c "
                     + question.phrase().head() + "`.");

@@ -18,7 +18,7 @@ final class ChatsSection {
     static Chats read(YamlField field) {
         var section = field.section(keys());
         if (section.values().isEmpty()) {
-            throw section.lacks("no chat is here; write console: {socket: /run/quorate/chat.sock}");
+            throw section.lacks("no chat is configured; write console: {socket: /run/quorate/chat.sock}");
         }
         var mistakes = new Mistakes();
         var services = ChatKind.all().stream()
@@ -46,7 +46,7 @@ final class ChatsSection {
         var socket = section.need("socket", example).path(example);
         if (socket.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_SOCKET) {
             throw section.need("socket", example)
-                    .wrong("longer than the " + LONGEST_SOCKET + " bytes that a socket's path can have; write "
+                    .wrong("longer than the " + LONGEST_SOCKET + " bytes allowed for a socket's path; write "
                             + example);
         }
         return new Console(socket, allowAs);

@@ -51,7 +51,7 @@ final class ClustersSection {
         var section = field.section("one key for each cluster");
         if (section.values().isEmpty()) {
             throw field.wrong(
-                    "no cluster is here; write a key for each, such as prod-eu, with endpoints, ssh and rooms");
+                    "no cluster is configured; write a key for each, such as prod-eu, with endpoints, ssh and rooms");
         }
         var reading = new ClustersSection(chats);
         var clusters = new ArrayList<ClusterSettings>();
@@ -71,7 +71,7 @@ final class ClustersSection {
 
     private ClusterSettings cluster(String name, YamlField field) {
         if (!Address.isValid(name) || name.contains(":")) {
-            throw field.wrong("not a name of a cluster; write letters, digits, dot, dash, underscore");
+            throw field.wrong("not a valid cluster name; use only letters, digits, dots, dashes and underscores");
         }
         var section = field.section(KEYS);
         var mistakes = new Mistakes();
@@ -179,7 +179,7 @@ final class ClustersSection {
         field.map(at -> at.section("one key for each host, such as \"10.0.1.4\": {}"))
                 .ifPresent(section -> Mistakes.each(section.values().entrySet(), one -> {
                     if (!Address.isValid(one.getKey())) {
-                        throw one.getValue().wrong("not an address of a host; write an IP address or a DNS name");
+                        throw one.getValue().wrong("not a host address; write an IP address or a DNS name");
                     }
                     hosts.put(new Address(one.getKey()), SshSection.changed(standard, one.getValue()));
                 }));

@@ -50,6 +50,16 @@ public final class ConfigurationFile {
         return part(file, root -> ChatsSection.readConsole(root.section(KEYS).need("chats", CHATS)));
     }
 
+    /// True if the bot's own folder is closed to this user. Its secrets are then closed too, which is no mistake.
+    public static boolean belongsToAnotherUser(Path file) {
+        try {
+            var folder = readStore(file).folder();
+            return Files.exists(folder) && !Files.isReadable(folder);
+        } catch (InvalidValue _) {
+            return false;
+        }
+    }
+
     private static <T> T part(Path file, Function<YamlField, T> reader) {
         try {
             var mistakes = new Mistakes();

@@ -49,7 +49,7 @@ final class PeopleSection {
     static ConfiguredPeople read(YamlField people) {
         var section = people.section("one key for each person, such as alice: " + EXAMPLE);
         if (section.values().isEmpty()) {
-            throw people.wrong("nobody is here; write a key for each person, such as alice: " + EXAMPLE);
+            throw people.wrong("nobody is listed; write a key for each person, such as alice: " + EXAMPLE);
         }
         var reading = new PeopleSection();
         Mistakes.each(section.values().entrySet(), one -> reading.add(one.getKey(), one.getValue()));
@@ -58,7 +58,8 @@ final class PeopleSection {
 
     private void add(String name, YamlField field) {
         if (!NAME.matcher(name).matches()) {
-            field.note("not a name; write up to 32 of a-z, 0-9, dot, dash, underscore, a letter or digit first");
+            field.note("not a valid name; use up to 32 of a-z, 0-9, dot, dash and underscore, starting with a letter or"
+                    + " digit");
         }
         var section = field.section(KEYS);
         var person = new Person(name, groups(section));
@@ -78,7 +79,7 @@ final class PeopleSection {
         var other = byAccount.putIfAbsent(new Account(kind.chat(), id), person);
         if (other != null) {
             throw field.wrong("the account " + id + " belongs to " + other.name()
-                    + " already; an account is one person's, write it once");
+                    + " already; list each account under one person only");
         }
     }
 
@@ -90,7 +91,7 @@ final class PeopleSection {
                     .filter(group -> !GROUP.matcher(group).matches())
                     .findFirst()
                     .ifPresent(group -> {
-                        throw field.wrong(group + " is not a name of a group; write one such as etcd-oncall");
+                        throw field.wrong(group + " is not a valid group name; write one such as etcd-oncall");
                     });
         });
         return groups;

@@ -70,7 +70,7 @@ final class PolicySection {
         return switch (field.text("required or optional").toLowerCase(Locale.ROOT)) {
             case "required" -> true;
             case "optional" -> false;
-            default -> throw field.wrong("not known; write required or optional");
+            default -> throw field.wrong("unknown value; write required or optional");
         };
     }
 
@@ -80,16 +80,17 @@ final class PolicySection {
                 .filter(group -> people.get().countIn(Set.of(group)) == 0)
                 .findFirst()
                 .ifPresent(group -> {
-                    throw field.wrong(
-                            rule(risk, field) + "nobody is in the group " + group + ", so nobody could approve;"
-                                    + " write groups: [" + group + "] at people who may, or another group here");
+                    throw field.wrong(rule(risk, field) + "nobody is in the group " + group
+                            + ", so nobody could approve;" + " write groups: [" + group
+                            + "] for the people who may approve, or name another group here");
                 });
         var allowed = people.get().countIn(rule.from());
         var isWritten = !field.keyPath().isEmpty();
         if (isWritten && rule.approvals() > allowed) {
-            throw field.wrong("needs " + rule.approvals() + " approvals of "
-                    + String.join(", ", rule.from().stream().sorted().toList()) + ", where only " + allowed
-                    + (allowed == 1 ? " person is" : " people are") + "; add people to the group or need fewer");
+            throw field.wrong("needs " + rule.approvals() + " approvals from "
+                    + String.join(", ", rule.from().stream().sorted().toList()) + ", which has only " + allowed
+                    + (allowed == 1 ? " person" : " people")
+                    + "; add people to the group, or require fewer approvals");
         }
     }
 

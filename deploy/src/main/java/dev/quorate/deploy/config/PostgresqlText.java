@@ -41,15 +41,15 @@ final class PostgresqlText {
                     || user == null
                     || user.isEmpty()
                     || uri.getPath().length() < 2) {
-                throw field.wrong("not the address of a database; write " + EXAMPLE);
+                throw field.wrong("not a database URL; write " + EXAMPLE);
             }
             if (user.contains(":")) {
-                throw field.wrong(
-                        "this contains a password; write " + EXAMPLE + " and put it into store-password-file");
+                throw field.wrong("this contains a password; write " + EXAMPLE
+                        + " and put the password into store-password-file");
             }
             return uri;
         } catch (URISyntaxException e) {
-            throw field.wrong("not the address of a database; write " + EXAMPLE);
+            throw field.wrong("not a database URL; write " + EXAMPLE);
         }
     }
 
@@ -59,7 +59,7 @@ final class PostgresqlText {
             for (var option : uri.getQuery().split("&", -1)) {
                 var words = option.split("=", 2);
                 if (words.length < 2 || !OPTIONS.contains(words[0])) {
-                    throw field.wrong("knows no option " + words[0] + "; write one of " + String.join(", ", OPTIONS));
+                    throw field.wrong("unknown option " + words[0] + "; write one of " + String.join(", ", OPTIONS));
                 }
                 options.put(words[0], words[1]);
             }
@@ -71,7 +71,7 @@ final class PostgresqlText {
     private static String mode(YamlField field, URI uri, Map<String, String> options) {
         var mode = options.getOrDefault("sslmode", THIS_MACHINE.contains(uri.getHost()) ? "prefer" : "verify-full");
         if (!MODES.contains(mode)) {
-            throw field.wrong("knows no sslmode " + mode + "; write one of " + String.join(", ", MODES));
+            throw field.wrong("unknown sslmode " + mode + "; write one of " + String.join(", ", MODES));
         }
         return mode;
     }
@@ -79,8 +79,7 @@ final class PostgresqlText {
     private static Path certificate(YamlField field, String file) {
         var path = field.path(file, EXAMPLE + "?sslrootcert=db-ca.pem");
         if (!Files.isReadable(path)) {
-            throw field.wrong(
-                    "there is no readable file " + path + "; name the certificate of the database's authority");
+            throw field.wrong("there is no readable file " + path + "; name the database's CA certificate");
         }
         return path;
     }

@@ -22,7 +22,7 @@ final class WitnessSection {
     private static Witnesses read(YamlField field, RoomNames names) {
         var section = field.section(List.of("rooms", "syslog"));
         if (section.values().isEmpty()) {
-            throw field.wrong("nobody is here; write rooms: [\"console:audit\"] or syslog: " + EXAMPLE);
+            throw field.wrong("no witness is configured; write rooms: [\"console:audit\"] or syslog: " + EXAMPLE);
         }
         var syslog = section.read("syslog", at -> Optional.of(syslog(at)), Optional.<InetSocketAddress>empty());
         return new Witnesses(section.find("rooms").map(names::read).orElse(List.of()), syslog);

@@ -35,7 +35,7 @@ final class WritePermissions {
     private void refuseFile() throws IOException {
         if ((mode(file) & EVERYBODY_WRITES) != 0) {
             throw new InvalidValue(
-                    file + ": everybody can write it, and it says who may approve; run chmod o-w " + file);
+                    file + ": anybody can edit this file, and so make themselves an approver; run chmod o-w " + file);
         }
     }
 
@@ -75,8 +75,8 @@ final class WritePermissions {
     private void refuseFolder(Path folder) throws IOException {
         var mode = mode(folder);
         if ((mode & EVERYBODY_WRITES) != 0 && (mode & STICKY) == 0) {
-            throw new InvalidValue(file + ": everybody can write the folder " + folder
-                    + ", and so put another file in its place, and it says who may approve; run chmod o-w " + folder);
+            throw new InvalidValue(file + ": anybody can write to the folder " + folder
+                    + ", and so replace this file and become an approver; run chmod o-w " + folder);
         }
     }
 

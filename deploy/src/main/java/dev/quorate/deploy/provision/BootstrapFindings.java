@@ -29,8 +29,7 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
 
     private CheckLine colon(String flag, String value) {
         return CheckLine.fail(
-                unit.label() + ": `--" + flag + ": " + value + "` is no argument: the colon belongs to YAML, and etcd"
-                        + " stops at a flag it does not know",
+                unit.label() + ": `--" + flag + ": " + value + "` is YAML syntax, so etcd exits with an unknown flag",
                 "write --" + flag + "=\"" + value + "\"");
     }
 
@@ -45,9 +44,8 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                 : List.of(CheckLine.fail(
                         unit.label() + ": "
                                 + ways.stream().map(settings::written).collect(Collectors.joining(" and "))
-                                + " together: etcd takes one of them at most and stops, whatever its data directory"
-                                + " holds",
-                        "keep initial-cluster with the state existing for a host that joins"));
+                                + " together: etcd accepts only one of them and exits, even if it has data",
+                        "to join, keep only initial-cluster, with initial-cluster-state=existing"));
     }
 
     private List<CheckLine> twoChannels() {
@@ -72,9 +70,10 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                 .filter(way -> way.startsWith("discovery") && ways().size() == 1)
                 .map(way -> CheckLine.warn(
                         unit.label() + ": " + settings.written(way)
-                                + " is for the first start of a new cluster only; who comes later becomes a proxy or is"
-                                + " refused",
-                        "for a host that joins write initial-cluster and the state existing; `quorate render` does"))
+                                + " only works for the first start of a new cluster. A later host becomes a"
+                                + " proxy or is refused",
+                        "to join, set initial-cluster and initial-cluster-state=existing; `quorate render`"
+                                + " prints both"))
                 .toList();
     }
 
@@ -82,8 +81,8 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
         return settings.value("initial-cluster-state")
                 .filter(state -> !state.matches("new|existing") && !Settings.isOpen(state))
                 .map(state -> CheckLine.fail(
-                        unit.label() + ": etcd stops at the state `" + state + "`",
-                        "write " + (state.equalsIgnoreCase("new") ? "new" : "existing") + ", in small letters"));
+                        unit.label() + ": etcd refuses to start with the state `" + state + "`",
+                        "write " + (state.equalsIgnoreCase("new") ? "new" : "existing") + ", in lowercase"));
     }
 
     private List<CheckLine> forced() {
@@ -92,8 +91,8 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                         .isPresent()
                 ? List.of(CheckLine.fail(
                         unit.label() + ": " + settings.written("force-new-cluster")
-                                + " is on: each start with it throws every other member out of the cluster",
-                        "remove it as soon as the one member runs"))
+                                + " is on, so every start removes all other members from the cluster",
+                        "remove it as soon as this member has started"))
                 : List.of();
     }
 
@@ -101,7 +100,8 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
         var findings = new ArrayList<CheckLine>();
         list.malformed()
                 .forEach(item -> findings.add(CheckLine.fail(
-                        unit.label() + ": `" + item + "` in " + settings.written("initial-cluster") + " is no NAME=URL",
+                        unit.label() + ": `" + item + "` in " + settings.written("initial-cluster")
+                                + " is not NAME=URL",
                         "write NAME=http://HOST:2380, with the scheme and the port")));
         findings.addAll(name(list));
         if (unknownState().isEmpty()
@@ -113,7 +113,7 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                             + (settings.flags().values().containsKey("initial-cluster")
                                     ? "--initial-cluster-state=existing"
                                     : "ETCD_INITIAL_CLUSTER_STATE=existing")
-                            + " etcd founds a second cluster and writes its data",
+                            + " etcd starts a second cluster",
                     "write it for a host that joins a running cluster"));
         }
         return findings;

@@ -38,7 +38,7 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
         settings.flags().values().keySet().stream()
                 .filter(flag -> flag.contains(" "))
                 .forEach(flag -> findings.add(CheckLine.fail(
-                        unit.label() + ": `--" + flag + "` is one argument, and etcd stops at it",
+                        unit.label() + ": `--" + flag + "` is a single argument, and etcd refuses to start with it",
                         "write --" + flag.replaceFirst(" +", "="))));
         Stream.of("data-dir", "wal-dir")
                 .flatMap(setting -> unmounted(setting).stream())
@@ -46,7 +46,8 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
         computed.starts().stream()
                 .filter(words -> words.stream().limit(2).anyMatch(word -> word.matches("[^-]\\S* .*--\\w.*")))
                 .forEach(_ -> findings.add(CheckLine.fail(
-                        unit.label() + ": quotes around the whole command make one word of it", "take them away")));
+                        unit.label() + ": the whole command is in quotes, so systemd reads it as one word",
+                        "remove the quotes")));
         ignored().ifPresent(findings::add);
         return findings;
     }
@@ -58,10 +59,9 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
                         .filter(path -> container.onHost(path).isEmpty()))
                 .map(path -> CheckLine.fail(
                         unit.label() + ": " + path
-                                + " is in no folder or named volume of the host, so the data goes with"
-                                + " the container",
-                        "mount one there; if it runs already, ask `save snapshot` first and replace one member"
-                                + " at a time"));
+                                + " is not on a volume, so the data is lost when the container is removed",
+                        "mount a volume there; in a running cluster, say `save snapshot` first and replace one"
+                                + " member at a time"));
     }
 
     private Optional<CheckLine> ignored() {
@@ -110,12 +110,12 @@ record CommandFindings(HostUnit unit, Computed computed, Settings settings) {
 
     /// Deleting a proxy's directory is only a warning, because it holds no data. All other etcd directories do.
     private static CheckLine deletion(Part part, UnitText.Entry entry) {
-        var what = part.at(entry) + ": " + entry.key() + " deletes something, and does it again at every start";
+        var what = part.at(entry) + ": " + entry.key() + " deletes files at every start";
         var words = Words.ofCommand(entry.value()).words();
         return words.getLast().endsWith("/proxy") && words.stream().noneMatch(word -> word.contains("/member"))
                 ? CheckLine.warn(what, "remove the line once the member has started")
                 : CheckLine.fail(
-                        what + ": a member whose log is gone votes without knowing what it said",
+                        what + ". A member that votes after losing its log can make the cluster lose writes",
                         "remove the line; a plan sets data aside once, and can put it back");
     }
 }

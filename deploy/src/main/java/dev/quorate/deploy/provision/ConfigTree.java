@@ -81,7 +81,7 @@ record ConfigTree(String label, JsonNode root) {
         for (var file : StoredFile.in(root)) {
             if (file.text().isEmpty() && file.path().contains("etcd")) {
                 findings.add(CheckLine.warn(
-                        label + ": " + file.path() + " is fetched or packed, and was not checked",
+                        label + ": " + file.path() + " is remote or compressed, and was not checked",
                         "if it has settings, name the file itself too"));
             }
             file.text()

@@ -45,7 +45,7 @@ record EnvironmentFile(String label, String name, String text) {
         return IntStream.range(0, lines.size())
                 .filter(at -> lines.get(at).strip().startsWith("export "))
                 .mapToObj(at -> CheckLine.fail(
-                        label + ":" + (at + 1) + ": systemd is no shell and ignores a line with `export`",
+                        label + ":" + (at + 1) + ": systemd ignores a line that begins with `export`",
                         "write NAME=VALUE alone"))
                 .toList();
     }

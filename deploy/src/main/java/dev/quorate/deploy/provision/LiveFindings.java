@@ -22,7 +22,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
                 List.of(CheckLine.warn(
                         unit.label() + ": not compared with " + cluster.name()
                                 + ", whose member list could not be read",
-                        "heal the cluster or the way to it, then check again"));
+                        "run `quorate diagnose`, fix the cause, then check again"));
         };
     }
 
@@ -81,9 +81,9 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
         return settings.has("discovery")
                 ? List.of(CheckLine.fail(
                         unit.label() + ": " + settings.written("discovery") + " is set, and " + cluster.name()
-                                + " runs already: its token is used up",
-                        "write initial-cluster and the state existing instead; `quorate render " + cluster.name()
-                                + " NAME ADDRESS` does"))
+                                + " is already running: its token is used up",
+                        "set initial-cluster and initial-cluster-state=existing instead; `quorate render "
+                                + cluster.name() + " NAME ADDRESS` prints both"))
                 : List.of();
     }
 
@@ -94,8 +94,8 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
         var at = String.join(", ", ownUrls().stream().map(Url::toString).toList());
         if (own.isEmpty()) {
             return List.of(CheckLine.warn(
-                    unit.label() + ": " + at + " is in no list of " + cluster.name()
-                            + " yet; etcd that starts before it was added stops",
+                    unit.label() + ": " + at + " is not a member of " + cluster.name()
+                            + " yet; etcd exits if it starts before it is added",
                     "say `add member " + settings.value("name").orElse("NAME") + " at "
                             + addresses(ownUrls()).iterator().next() + "`, which adds and starts it"));
         }
@@ -117,7 +117,7 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
                                 + own.name(),
                         "give the new host an address of its own, or say `replace member " + own.where() + "`"))
                 .orElseGet(() -> CheckLine.ok(unit.label() + ": is " + who + " in a cluster of "
-                        + clear.members().size() + "; what it says of the first start is ignored there"));
+                        + clear.members().size() + "; a member with data ignores its initial-cluster settings"));
     }
 
     private List<CheckLine> name(ClusterHealth.Clear clear, Optional<Member> own) {
@@ -156,8 +156,9 @@ record LiveFindings(HostUnit unit, Settings settings, LiveCluster cluster) {
                         .isPresent()
                 ? List.of()
                 : List.of(CheckLine.fail(
-                        unit.label() + ": " + cluster.name() + " runs already, and the state is not existing: this host"
-                                + " would found a second cluster and write its data",
+                        unit.label() + ": " + cluster.name()
+                                + " is already running, and initial-cluster-state is not existing: this host would"
+                                + " start a second cluster",
                         "write initial-cluster-state=existing"));
     }
 

@@ -72,8 +72,9 @@ record OtherForms(String label) {
             return Optional.of(CheckLine.fail(label + ": etcd ignores the key " + key, "write " + ownKey(key)));
         }
         return value.isArray() && key.matches(".*-urls|initial-cluster")
-                ? Optional.of(
-                        CheckLine.fail(label + ": etcd stops at a list under " + key, "write one text, with commas"))
+                ? Optional.of(CheckLine.fail(
+                        label + ": etcd refuses to start with a list under " + key,
+                        "write one string, separated by commas"))
                 : Optional.empty();
     }
 

@@ -62,21 +62,22 @@ record SyntaxFindings(Part part) {
         if (ValueFindings.hasCurlyQuotes(value)) {
             return List.of(CheckLine.fail(
                     where
-                            + ": curly quotes are no quotes to systemd, which drops the assignments or hands the"
-                            + " quotes on",
+                            + ": systemd does not treat curly quotes as quotes. It drops the assignments, or passes"
+                            + " the quotes to etcd",
                     "write straight ones: \""));
         }
         var split = Words.ofAssignments(value);
         var findings = new ArrayList<CheckLine>();
         if (value.isEmpty()) {
             findings.add(CheckLine.warn(
-                    where + ": an empty Environment= takes back all variables above it, the unit's own name and data"
-                            + " directory too",
+                    where
+                            + ": an empty Environment= clears all earlier variables, including the member's name and"
+                            + " data directory",
                     "write UnsetEnvironment=NAME for the one that is meant"));
         }
         if (split.broken()) {
             findings.add(CheckLine.fail(
-                    where + ": a quote that does not end, or a backslash that is no escape: systemd drops the"
+                    where + ": an unclosed quote or an invalid escape: systemd drops the"
                             + " assignment and starts etcd without it",
                     "write Environment=\"NAME=VALUE\" with one pair of quotes around both"));
         }
@@ -87,9 +88,8 @@ record SyntaxFindings(Part part) {
     private static List<CheckLine> assignment(String where, String word) {
         if (!Computed.isAssignment(word)) {
             return List.of(CheckLine.fail(
-                    where + ": `" + word + "` is no NAME=VALUE, so systemd ignores it",
-                    "write Environment=\"NAME=VALUE\", with no blank around the = and with the quotes where a"
-                            + " blank is in the value"));
+                    where + ": `" + word + "` is not NAME=VALUE, so systemd ignores it",
+                    "write Environment=\"NAME=VALUE\", with no spaces around the ="));
         }
         return percent(where, word);
     }
@@ -99,8 +99,7 @@ record SyntaxFindings(Part part) {
         var findings = new ArrayList<CheckLine>();
         if (split.broken()) {
             findings.add(CheckLine.fail(
-                    where + ": a quote that does not end, so systemd ignores the whole " + entry.key(),
-                    "close the quote"));
+                    where + ": an unclosed quote, so systemd ignores the whole " + entry.key(), "close the quote"));
         }
         split.words().forEach(word -> findings.addAll(percent(where, word)));
         return findings;
@@ -110,13 +109,12 @@ record SyntaxFindings(Part part) {
     private static List<CheckLine> percent(String where, String word) {
         if (Specifiers.resolved(word).isEmpty()) {
             return List.of(CheckLine.fail(
-                    where + ": a % in `" + word + "` that is no specifier of systemd, which drops it all",
-                    "write %% for each % that is meant"));
+                    where + ": a % in `" + word + "` is not a systemd specifier, so systemd drops the whole value",
+                    "write %% for a literal %"));
         }
         return word.replaceAll("%[%mHlinN]|%t/", "").contains("%")
-                ? List.of(CheckLine.warn(
-                        where + ": systemd puts something else for the % in `" + word + "`",
-                        "write %% for each % that is meant"))
+                ? List.of(
+                        CheckLine.warn(where + ": systemd expands the % in `" + word + "`", "write %% for a literal %"))
                 : List.of();
     }
 }

@@ -60,7 +60,7 @@ record UnitText(List<Entry> entries, List<Flaw> faults) {
                 begin = line;
             }
             if (BLANK_AFTER_BACKSLASH.matcher(raw).matches()) {
-                fault(line, "a blank after the backslash, so the line ends there", "remove the blank");
+                fault(line, "a space after the backslash, so the line ends there", "remove the space");
             } else if (beforeFlag && !endsInBackslash(text) && (continues || text.startsWith("Exec"))) {
                 text = asMeant(text);
             }
@@ -106,7 +106,10 @@ record UnitText(List<Entry> entries, List<Flaw> faults) {
 
         private void section(String text) {
             if (!text.endsWith("]")) {
-                fault(begin, text + " is no section header, and systemd ignores what is below", "write [Service]");
+                fault(
+                        begin,
+                        text + " is not a section header, so systemd ignores the lines below it",
+                        "write [Service]");
             }
             section = text.substring(1, text.endsWith("]") ? text.length() - 1 : text.length());
         }

@@ -22,10 +22,10 @@ record UrlFindings(HostUnit unit, Settings settings) {
                 .value("initial-cluster")
                 .filter(list -> list.contains(", "))
                 .map(_ -> CheckLine.fail(
-                        unit.label() + ": a blank after a comma in " + settings.written("initial-cluster")
+                        unit.label() + ": a space after a comma in " + settings.written("initial-cluster")
                                 + " becomes part of the next name, and that member stops with `couldn't find local"
                                 + " name`",
-                        "write the list without blanks"))
+                        "write the list without spaces"))
                 .stream();
     }
 

@@ -47,7 +47,7 @@ record ValueFindings(HostUnit unit, Settings settings) {
                 .map(entry -> CheckLine.fail(
                         unit.label() + ": the value of " + entry.getKey() + " has quotes in it, which reach etcd: "
                                 + entry.getValue(),
-                        "write the value without them; one pair around NAME=VALUE is all that systemd wants"))
+                        "remove them; systemd needs only one pair, around NAME=VALUE"))
                 .toList();
     }
 
@@ -69,7 +69,7 @@ record ValueFindings(HostUnit unit, Settings settings) {
                         .filter(item -> Url.parse(item).isEmpty() && !hasQuotes(item))
                         .map(item -> CheckLine.fail(
                                 unit.label() + ": `" + item + "` in " + settings.written(setting)
-                                        + " is no URL of etcd",
+                                        + " is not a valid etcd URL",
                                 "write http://HOST:PORT or https://HOST:PORT")))
                 .toList();
     }

@@ -16,8 +16,8 @@ record VersionFindings(HostUnit unit, Settings settings, Version version) {
                 .keySet()
                 .forEach(flag -> DroppedFlags.of(flag, version)
                         .ifPresent(dropped -> findings.add(CheckLine.fail(
-                                unit.label() + ": etcd " + dropped.since() + " and newer stop at --" + flag
-                                        + ", which they do not know",
+                                unit.label() + ": etcd " + dropped.since() + " and newer refuse to start with --" + flag
+                                        + ", which was removed",
                                 "remove it"))));
         if (settings.variables().containsKey("ETCD_DISCOVERY") && VersionEffect.DISCOVERY_IGNORED.in(version)) {
             findings.add(CheckLine.fail(

@@ -49,7 +49,7 @@ public final class RecordFile {
             read.all(json);
             return read.verification();
         } catch (JsonProcessingException e) {
-            return broken("It is no whole JSON.");
+            return broken("It is not complete JSON.");
         } catch (IOException e) {
             return broken("It cannot be read: " + e.getMessage() + ".");
         }
@@ -61,7 +61,7 @@ public final class RecordFile {
                 field(json.currentName(), json);
             }
             if (json.nextToken() != null) {
-                first = first.or(() -> Optional.of("Something follows its end."));
+                first = first.or(() -> Optional.of("It has extra text after its end."));
             }
         }
     }
@@ -113,15 +113,14 @@ public final class RecordFile {
         var kept = witness.filter(one -> one.position() == event.position());
         witnessed = witnessed || kept.isPresent();
         return kept.filter(one -> !event.head().startsWith(one.head()))
-                .map(_ -> "Event " + event.sequence() + " is not what the checkpoint was taken of.")
+                .map(_ -> "Event " + event.sequence() + " does not match the checkpoint.")
                 .or(() -> kept.filter(one -> !ofRun.startsWith(one.ofRun()))
-                        .map(_ -> "An event before event " + event.sequence()
-                                + " is not what the checkpoint was taken of."));
+                        .map(_ -> "An event before event " + event.sequence() + " does not match the checkpoint."));
     }
 
     private Verification verification() {
         if (!FORMAT.equals(format)) {
-            return broken("It is no export of a run: `format` is not " + FORMAT
+            return broken("It is not an export of a run: `format` is not " + FORMAT
                     + ". Write one with `quorate record export RUN --format json`.");
         }
         return first.or(() -> last.isEmpty() ? Optional.of("It holds no events.") : end(last.get()))
@@ -131,16 +130,15 @@ public final class RecordFile {
 
     private Optional<String> end(SealedEvent end) {
         if (!end.run().equals(run)) {
-            return Optional.of("It says that it is of run " + run + ", and its events are of run " + end.run() + ".");
+            return Optional.of("Its header names run " + run + ", but its events belong to run " + end.run() + ".");
         }
         if (said.position() != end.position() || !said.head().equals(end.head())) {
-            return Optional.of(
-                    "Its end is not where its checkpoint says: events are missing after " + end.position() + ".");
+            return Optional.of("It ends before its own checkpoint. Events are missing after " + end.position() + ".");
         }
         return witness.filter(_ -> !witnessed)
                 .map(kept -> "It ends at position " + end.position() + " and holds no event at " + kept.position()
-                        + ", where the checkpoint was taken: its end was cut off, or the checkpoint is not one of"
-                        + " this run's.");
+                        + ", where the checkpoint was taken. Its end was cut off, or the checkpoint belongs to"
+                        + " another run.");
     }
 
     private static List<String> fields(JsonNode event) {

@@ -145,7 +145,7 @@ public final class RunList {
 
     public List<String> lines() {
         if (rows.isEmpty()) {
-            return List.of(anyOnRecord ? "no run on record fits --since and --cluster" : "no runs on record yet");
+            return List.of(anyOnRecord ? "no run matches --since and --cluster" : "no runs on record yet");
         }
         var table = new ArrayList<List<String>>();
         table.add(HEADINGS);

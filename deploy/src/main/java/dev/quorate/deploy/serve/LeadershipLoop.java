@@ -106,8 +106,9 @@ public final class LeadershipLoop {
     private Turn made(OpenStore store, Runnable whenQuiet) {
         try {
             store.mismatch().ifPresent(first -> {
-                throw new CannotStart("the record does not fit its hashes, and nothing is run on it: " + first
-                        + " Keep it as evidence; put a copy back that fits, or write a new file under store");
+                throw new CannotStart("the record does not match its hashes, so the bot will not start: " + first
+                        + " Keep this record as evidence. Then restore an intact backup, or set `store` to a"
+                        + " new, empty one.");
             });
             return new Turn(Bot.wired(configuration, store, access, clock), whenQuiet);
         } catch (RuntimeException e) {

@@ -37,7 +37,8 @@ final class AnsibleInventory {
         var inventory = new AnsibleInventory();
         try {
             if (!Files.isRegularFile(file) || Files.size(file) > LARGEST) {
-                throw new CannotSetUp(file + " is no file of at most 1 MiB; name the inventory's list of hosts");
+                throw new CannotSetUp(file
+                        + " is not a file, or is larger than 1 MiB. Name the inventory file that lists the hosts.");
             }
             var text = SavedText.withoutByteOrderMark(Files.readString(file));
             if (GROUP.matcher(text).find()) {
@@ -46,11 +47,14 @@ final class AnsibleInventory {
                 new YAMLMapper().readTree(text).forEachEntry(inventory::yaml);
             }
         } catch (IOException _) {
-            throw new CannotSetUp(file + " cannot be read as INI or YAML in UTF-8; name an endpoint instead");
+            throw new CannotSetUp(
+                    file + " is not valid INI or YAML in UTF-8. Name a member instead, with --endpoints HOST.");
         }
         var found = inventory.ofEtcd(file);
         if (found.isEmpty()) {
-            throw new CannotSetUp(file + " has no host in a group with etcd in its name; name an endpoint instead");
+            throw new CannotSetUp(file
+                    + " has no host in a group whose name contains etcd. Name a member instead, with"
+                    + " --endpoints HOST.");
         }
         return found;
     }
@@ -105,8 +109,8 @@ final class AnsibleInventory {
                         .distinct()
                         .toList();
         if (clusters.size() > 1) {
-            throw new CannotSetUp(file + " has several groups of etcd (" + String.join(", ", named)
-                    + "); name a member of the one that you mean instead");
+            throw new CannotSetUp(file + " has several etcd groups (" + String.join(", ", named)
+                    + "). Name a member of the right one instead, with --endpoints HOST.");
         }
         return clusters.isEmpty() ? List.of() : clusters.getFirst();
     }

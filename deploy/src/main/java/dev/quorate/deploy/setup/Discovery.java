@@ -120,8 +120,8 @@ public final class Discovery {
         return telling.endpoint() + ": " + why + "; "
                 + switch (telling.kind()) {
                     case TLS -> "give --cacert, --cert and --key, or --certs /etc/kubernetes/pki/etcd";
-                    case DENIED -> "give --user and --password-file of a user with the role root";
-                    case REFUSED, TIMEOUT, OTHER -> "name a member that runs, as in --endpoints 10.0.1.1:2379";
+                    case DENIED -> "give --user and --password-file for an etcd user with the role root";
+                    case REFUSED, TIMEOUT, OTHER -> "name a running member, as in --endpoints 10.0.1.1:2379";
                 };
     }
 
@@ -154,7 +154,7 @@ public final class Discovery {
         if (typed.size() < members.size()) {
             throw new CannotSetUp(
                     like + " answers, but not at its own address " + unreached.get() + "; name all " + members.size()
-                            + " members as they are reached from here, with --endpoints A,B,C",
+                            + " members by addresses that work from this machine, with --endpoints A,B,C",
                     false);
         }
         return typed;
@@ -203,7 +203,8 @@ public final class Discovery {
                 urls.add(Url.parse((place.contains("://") ? "" : scheme)
                                 + place
                                 + (place.matches(".*:\\d+") ? "" : ":2379"))
-                        .orElseThrow(() -> new CannotSetUp(word + " is no endpoint; write one as 10.0.1.1:2379")));
+                        .orElseThrow(
+                                () -> new CannotSetUp(word + " is not an endpoint. Write it like 10.0.1.1:2379.")));
             }
         }
         return List.copyOf(urls);
@@ -214,7 +215,7 @@ public final class Discovery {
         var cert = file(hints.cert(), "CERT", "healthcheck-client.crt", "../apiserver-etcd-client.crt");
         var key = file(hints.key(), "KEY", "healthcheck-client.key", "../apiserver-etcd-client.key");
         if (cert.isPresent() != key.isPresent() || (hints.cert().isPresent() && ca.isEmpty())) {
-            throw new CannotSetUp("--cert and --key go together, and with --cacert");
+            throw new CannotSetUp("A client certificate needs all of --cacert, --cert and --key.");
         }
         return ca.map(authority -> new EtcdAccess.Tls(
                 authority, cert.map(own -> new EtcdAccess.ClientCertificate(own, key.orElseThrow()))));
@@ -231,7 +232,7 @@ public final class Discovery {
                                 .orElse(folder.resolve(ofKubeadm[0]))))
                 .or(() -> variable(variable).map(Path::of));
         if (file.isPresent() && !(Files.isRegularFile(file.get()) && Files.isReadable(file.get()))) {
-            throw new CannotSetUp(file.get() + " is not there, or not readable for you; name another, or use sudo");
+            throw new CannotSetUp(file.get() + " does not exist, or you may not read it. Check the path, or use sudo.");
         }
         return file.map(Path::toAbsolutePath);
     }
@@ -250,11 +251,11 @@ public final class Discovery {
                     ? new SecretFile(hints.passwordFile().get()).read()
                     : variable("PASSWORD")
                             .or(() -> dialog.askSecret("Password of etcd's user " + user + ":"))
-                            .orElseThrow(
-                                    () -> new CannotSetUp("etcd wants a password; give --user and --password-file"));
+                            .orElseThrow(() ->
+                                    new CannotSetUp("etcd requires a password. Give --user and --password-file."));
             return new EtcdAccess.Login(user, () -> password);
         } catch (IOException _) {
-            throw new CannotSetUp("the file of --password-file cannot be read");
+            throw new CannotSetUp("The --password-file cannot be read. Check its path and permissions.");
         }
     }
 

@@ -45,14 +45,16 @@ public final class Setup {
     public Setup(Path config, boolean packaged, Choices choices, Map<String, String> environment, Dialog dialog)
             throws CannotSetUp {
         if (!isFree(config)) {
-            throw new CannotSetUp(config + " exists, and I overwrite nothing; name a new file with --config FILE");
+            throw new CannotSetUp(config + " already exists, so I wrote nothing. Name a new file with --config FILE.");
         }
         if (!NewFiles.isWritable(config)) {
-            throw new CannotSetUp(config + " cannot be written by you; use sudo, or --config FILE");
+            throw new CannotSetUp(
+                    config + " is not writable for you. Use sudo, or name another file with --config FILE.");
         }
         if (!choices.name().orElse("main").matches("\\w[\\w.-]{0,62}")
                 || !choices.sshUser().orElse("root").matches(LOGIN)) {
-            throw new CannotSetUp("--name and --ssh-user take letters, digits, dot, dash and underscore");
+            throw new CannotSetUp(
+                    "--name and --ssh-user may only contain letters, digits, dots, dashes and underscores.");
         }
         this.config = config;
         this.choices = choices;
@@ -89,7 +91,9 @@ public final class Setup {
                     "The record of all plans and runs. Snapshots are saved beside it.");
             cluster(found);
             var grant = ssh(found);
-            key("people:", "Who may ask and approve. A repair takes two people, a disaster three.");
+            key(
+                    "people:",
+                    "Who may ask and approve. A repair takes two people. Recovering a lost cluster takes three.");
             people.forEach(login -> key(
                     "  \"" + login.toLowerCase(Locale.ROOT) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
                     "A login on this machine; the group etcd-oncall may approve."));
@@ -106,7 +110,7 @@ public final class Setup {
     }
 
     private List<String> people() throws CannotSetUp {
-        dialog.say("A repair takes two people: one asks, another approves. A disaster takes three.");
+        dialog.say("A repair takes two people: one asks, another approves. Recovering a lost cluster takes three.");
         var self = environment.getOrDefault("SUDO_USER", System.getProperty("user.name", "root"));
         var logins = List.of(choices.people()
                 .or(() -> dialog.ask("Their logins on this machine [" + self + "]:"))
@@ -120,7 +124,7 @@ public final class Setup {
                                 .distinct()
                                 .count()
                         < logins.size()) {
-            throw new CannotSetUp("name each person's login once, as in alice,bob,carol");
+            throw new CannotSetUp("Name each person's login once, as in alice,bob,carol.");
         }
         logins.stream()
                 .filter(login -> user(login).isEmpty())
@@ -136,13 +140,15 @@ public final class Setup {
                         + found.endpoints().stream()
                                 .map(url -> "\"" + url + "\"")
                                 .toList(),
-                "All members. No other address is dialed.");
+                "All members. Quorate connects to no other address.");
         key(
                 "    cluster-id: \"" + found.id().hex() + "\"",
-                "Nothing is planned for another cluster. A restore makes a new id.");
+                "Quorate refuses to plan for any other cluster. A restore changes the id.");
         key("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
         if (found.endpoints().getFirst().scheme().equals("https")) {
-            var tls = found.access().tls().orElseThrow(() -> new CannotSetUp("name etcd's authority with --cacert"));
+            var tls = found.access()
+                    .tls()
+                    .orElseThrow(() -> new CannotSetUp("Name the CA certificate of etcd with --cacert."));
             key("    tls:", "Copy these files again when they are renewed.");
             copy("ca", tls.ca());
             if (tls.client().isPresent()) {
@@ -181,12 +187,12 @@ public final class Setup {
         }
         if (pinned.isEmpty() && !choices.noSsh() && choices.trusted().isPresent()) {
             throw new CannotSetUp(
-                    "no host showed a key that --trust names, so I wrote nothing; compare the fingerprints above with"
-                            + " the hosts' own");
+                    "No host key matches --trust, so I wrote nothing. Compare the fingerprints above with those on the"
+                            + " hosts.");
         }
         if (pinned.isEmpty()) {
-            dialog.say(
-                    "No host key is pinned. I answer questions, and print the commands of a repair for you to type.");
+            dialog.say("No host key is pinned, so I cannot log in to the hosts. For a repair I will print commands for"
+                    + " you to run.");
             if (!choices.noSsh()) {
                 dialog.say("For repairs, move " + config + " away and run this again, on a terminal or with --trust.");
             }
@@ -198,9 +204,9 @@ public final class Setup {
         logins.stream()
                 .filter(login -> !pinned.containsKey(login))
                 .forEach(login -> dialog.say(login.host()
-                        + " is not pinned, so I cannot repair it. To add it, compare its fingerprint,"
-                        + " put its line of `ssh-keyscan` into known_hosts, and give the bot its"
-                        + " login."));
+                        + " is not pinned, so I cannot repair it. To add it later, verify its"
+                        + " fingerprint. Then add its `ssh-keyscan` line to known_hosts, and give the"
+                        + " bot a login there."));
         var pair = ssh.newKey();
         logins(
                 logins,
@@ -220,7 +226,7 @@ public final class Setup {
                 + key.map(OpenSsh.HostKey::fingerprint).orElse("ssh-keyscan gets no key"));
         return key.filter(shown -> choices.trusted()
                 .map(list -> List.of(list.split("[,\\s]+", -1)).contains(shown.fingerprint()))
-                .orElseGet(() -> dialog.confirms("  Is that its key?")));
+                .orElseGet(() -> dialog.confirms("  Does this fingerprint match the one on the host?")));
     }
 
     private void logins(List<OpenSsh.Login> logins, String key, String knownHosts) {

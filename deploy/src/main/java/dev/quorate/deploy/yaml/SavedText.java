@@ -21,13 +21,13 @@ public final class SavedText {
 
     /// Finds a Markdown fence, or a no-break space where YAML needs a space. Either may parse with a wrong meaning.
     public static Optional<Flaw> pasted(String text) {
-        return first(text, FENCE, "a fence of Markdown", "remove the lines that begin with ```")
-                .or(() -> first(text, NO_BREAK, "a no-break space, as copied from a web page", "write a plain blank"));
+        return first(text, FENCE, "a Markdown code fence", "remove the lines that begin with ```")
+                .or(() -> first(text, NO_BREAK, "a no-break space, as copied from a web page", "write a normal space"));
     }
 
     /// Finds a tab in the indentation of a text that did not parse as YAML.
     public static Optional<Flaw> tab(String text) {
-        return first(text, TAB, "a tab in the indentation", "indent with blanks");
+        return first(text, TAB, "a tab in the indentation", "indent with spaces");
     }
 
     private static Optional<Flaw> first(String text, Pattern flaw, String what, String instead) {

@@ -47,10 +47,10 @@ public record SecretFile(Path path) {
 
     private static Path readable(YamlField field, String example) {
         var path = field.path(example);
-        if (!Files.exists(path)) {
+        if (Files.notExists(path)) {
             throw field.wrong("there is no file " + path + "; create it or name another");
         }
-        if (!Files.isRegularFile(path)) {
+        if (Files.exists(path) && !Files.isRegularFile(path)) {
             throw field.wrong(path + " is not a file; name a file");
         }
         if (!Files.isReadable(path)) {

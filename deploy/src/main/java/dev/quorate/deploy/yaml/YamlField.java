@@ -68,7 +68,7 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
         switch (node) {
             case Node.Keys keys -> keys.byName().forEach((key, at) -> values.put(key, below(key, at)));
             case Node.Scalar(_, _, var blank) when blank -> {}
-            case Node.Scalar _, Node.Items _ -> throw wrong("not a section; write " + wanted);
+            case Node.Scalar _, Node.Items _ -> throw wrong("expected a section; write " + wanted);
         }
         return new Section(this, values, false);
     }
@@ -80,7 +80,7 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
     /// Returns the items of a list that must not be empty.
     public List<YamlField> items(String example) {
         if (!(node instanceof Node.Items(_, var nodes)) || nodes.isEmpty()) {
-            throw wrong("not a list with something in it; write " + example);
+            throw wrong("expected a list with at least one item; write " + example);
         }
         return IntStream.range(0, nodes.size())
                 .mapToObj(i -> new YamlField(
@@ -108,14 +108,14 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
             }
             return text.replace('\u00a0', ' ').strip();
         }
-        throw wrong("not a text; write " + example);
+        throw wrong("expected a single value; write " + example);
     }
 
     public boolean flag() {
         return switch (text("true or false").toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
             case "false", "no", "off" -> false;
-            default -> throw wrong("not a yes or no; write true or false");
+            default -> throw wrong("not a boolean; write true or false");
         };
     }
 
@@ -132,7 +132,7 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
     public Duration duration(Duration least, Duration most, String wanted) {
         var match = DURATION.matcher(text(wanted).toLowerCase(Locale.ROOT));
         if (!match.matches()) {
-            throw wrong("not a time; write " + wanted);
+            throw wrong("not a duration; write " + wanted);
         }
         var count = Long.parseLong(match.group(1));
         var time = switch (match.group(2)) {
@@ -153,7 +153,7 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
 
     public Path path(String text, String example) {
         if (text.matches("~[\\w.-]*(/.*)?")) {
-            throw wrong("~ means another folder for each user who reads this file; write the whole path");
+            throw wrong("~ is a different folder for each user; write the full path");
         }
         try {
             var folder = file.toAbsolutePath().getParent();

@@ -43,7 +43,7 @@ final class YamlText {
         }
         var root = node(1);
         if (parser.nextToken() != null) {
-            throw wrong("a second document begins here; write everything into one");
+            throw wrong("a second YAML document begins here; merge it into the first");
         }
         return root;
     }
@@ -51,7 +51,7 @@ final class YamlText {
     private Node node(int depth) throws IOException {
         refuseReferences();
         if (depth > DEEPEST) {
-            throw wrong("more than " + DEEPEST + " levels deep; nothing here needs that");
+            throw wrong("more than " + DEEPEST + " levels deep; check the indentation and the brackets");
         }
         return switch (parser.currentToken()) {
             case START_OBJECT -> keys(depth);
@@ -89,11 +89,11 @@ final class YamlText {
 
     private void refuseReferences() throws IOException {
         if (parser.isCurrentAlias() || parser.getObjectId() != null) {
-            throw wrong("anchors (&) and aliases (*) are not read here; write the value out, in quotes if it begins"
+            throw wrong("anchors (&) and aliases (*) are not supported; write the value out, in quotes if it begins"
                     + " with & or *");
         }
         if (parser.getTypeId() != null) {
-            throw wrong("tags (!) are not read here; write the plain value, in quotes if it begins with !");
+            throw wrong("tags (!) are not supported; write the plain value, in quotes if it begins with !");
         }
     }
 
@@ -127,11 +127,11 @@ final class YamlText {
         var line = Math.max(1, where.getLineNr());
         var tab = lineWithTab(text, line);
         if (tab > 0) {
-            return new InvalidValue(name + ":" + tab + ":1: a tab in the indentation; indent with blanks");
+            return new InvalidValue(name + ":" + tab + ":1: a tab in the indentation; indent with spaces");
         }
         return new InvalidValue(name + ":" + line + ":" + Math.max(1, where.getColumnNr())
-                + ": not YAML here; check this line and those above: indentation, a blank after each colon,"
-                + " closing quotes");
+                + ": invalid YAML; check this line and those above for indentation, a space after each colon,"
+                + " and closing quotes");
     }
 
     /// Returns the line with a tab, or zero if there is none. The parser stops at a tab or shortly before it.

@@ -102,14 +102,13 @@ final class CheckupTest {
         assertThat(lines(new ScriptedPorts(100), Duration.ofMillis(1)))
                 .filteredOn(line -> line.startsWith("fail"))
                 .contains(
-                        "fail  host 10.0.1.1: no answer within 2 s  - check the network on the way, then run the check"
-                                + " again",
-                        "fail  endpoints of prod-eu: no answer within 2 s  - check the network on the way, then run"
+                        "fail  host 10.0.1.1: no answer within 2 s  - check the network, then run the check" + " again",
+                        "fail  endpoints of prod-eu: no answer within 2 s  - check the network, then run"
                                 + " the check again");
     }
 
     @Test
-    void each_kind_of_silence_has_its_own_advice() throws InterruptedException {
+    void each_kind_of_silence_fails_and_leads_to_diagnose() throws InterruptedException {
         var endpoint = ScriptedPorts.endpoint(2);
         for (var kind : Silence.values()) {
             ports.put(new Silent(endpoint, ScriptedPorts.evidence(endpoint.toString()), kind, "it was silent"));
@@ -117,8 +116,9 @@ final class CheckupTest {
                     .filteredOn(line -> line.startsWith("fail"))
                     .singleElement()
                     .asString()
-                    .startsWith("fail  endpoint http://10.0.1.2:2379 of prod-eu: it was silent  - ")
-                    .hasSizeGreaterThan(100);
+                    .isEqualTo(
+                            "fail  endpoint http://10.0.1.2:2379 of prod-eu: it was silent  - `quorate diagnose` says"
+                                    + " why");
         }
     }
 
@@ -171,8 +171,8 @@ final class CheckupTest {
         ports.put(ScriptedPorts.reached(HOST, Duration.ZERO, unit, List.of()));
         assertThat(lines())
                 .contains("warn  host 10.0.1.2 of prod-eu: no `etcdutl` (before etcd 3.5: `etcdctl`) in /usr/bin,"
-                        + " /usr/local/bin or /opt/bin  - put the one of its etcd's version there; `restore cluster`"
-                        + " needs it");
+                        + " /usr/local/bin or /opt/bin  - install it in the same version as etcd; `restore"
+                        + " cluster` needs it");
     }
 
     @Test
@@ -212,7 +212,7 @@ final class CheckupTest {
         assertThat(lines())
                 .contains(
                         "fail  endpoint http://10.0.1.1:2379 of prod-eu: member 1, etcd 3.4.23: no leader answers it  -"
-                                + " ask `health` in a room of prod-eu");
+                                + " `quorate diagnose` says why");
     }
 
     @Test
@@ -240,11 +240,11 @@ final class CheckupTest {
         assertThat(lines())
                 .filteredOn(line -> line.startsWith("warn  host"))
                 .containsExactly(
-                        "warn  host 10.0.1.2 of prod-eu: its clock is -2.5 s off ours  - let time synchronization run"
-                                + " on both; leases and times in the record depend on it",
-                        "warn  host 10.0.1.2 of prod-eu: files of etcd2.service changed and systemd has not read them "
-                                + " - read the change, then run `sudo systemctl daemon-reload` there",
-                        "warn  host 10.0.1.2 of prod-eu: etcd2.service was restarted 4 times and is about to be again "
+                        "warn  host 10.0.1.2 of prod-eu: its clock is -2.5 s off this machine's  - turn on time"
+                                + " synchronization on both machines",
+                        "warn  host 10.0.1.2 of prod-eu: files of etcd2.service have changed, and systemd has not"
+                                + " reloaded them  - read the change, then run `sudo systemctl daemon-reload` there",
+                        "warn  host 10.0.1.2 of prod-eu: etcd2.service was restarted 4 times and is in a crash loop "
                                 + " - read `journalctl -u etcd2.service` there",
                         "warn  host 10.0.1.2 of prod-eu: the drop-in"
                                 + " /etc/systemd/system/etcd2.service.d/98-force-new-cluster.conf is left over from a"
@@ -262,7 +262,7 @@ final class CheckupTest {
         ports.put(ScriptedPorts.reached(HOST, Duration.ZERO, new HostView.Foreign("kubelet")));
         assertThat(lines())
                 .contains(
-                        "warn  host 10.0.1.2 of prod-eu: login, sudo; kubelet runs etcd here and would undo what we do"
+                        "warn  host 10.0.1.2 of prod-eu: login, sudo; kubelet manages this etcd and would undo a repair"
                                 + "  - replace members of this cluster with the tools of kubelet");
     }
 
@@ -270,14 +270,14 @@ final class CheckupTest {
     void a_group_that_is_too_small_once_one_of_them_asks_is_a_warning() throws InterruptedException {
         assertThat(lines())
                 .contains(
-                        "ok    policy changing: 1 of etcd-oncall, where 2 people are",
-                        "warn  policy disaster: 2 of etcd-oncall, where 2 people are; when one of them asks, the"
-                                + " others are too few  - add 1 more to etcd-oncall");
+                        "ok    policy changing: needs 1 approval from etcd-oncall, which has 2 people",
+                        "warn  policy disaster: needs 2 approvals from etcd-oncall, which has 2 people; if one of them"
+                                + " asks, too few are left to approve  - add 1 more to etcd-oncall");
     }
 
     @Test
     void a_store_is_made_at_the_first_start_and_later_says_what_is_in_it() throws InterruptedException {
-        assertThat(lines()).contains("ok    store FOLDER/quorate.db: will be made at the first start");
+        assertThat(lines()).contains("ok    store FOLDER/quorate.db: will be created at the first start");
         try (var _ = SqliteJournal.open(temporary.resolve("quorate.db"))) {
             assertThat(lines()).contains("ok    store FOLDER/quorate.db: opens, 0 runs on record, 0 open");
         }
@@ -287,8 +287,8 @@ final class CheckupTest {
     void a_disk_that_is_nearly_full_fails_the_check() {
         assertThat(StoreFindings.space(new Disk.Room("/var/lib/quorate", 511L << 20, 10L << 30))
                         .line())
-                .isEqualTo("fail  store: 511 MiB of 10240 MiB are free in /var/lib/quorate  - make room; no run is"
-                        + " started where less than 512 MiB are free");
+                .isEqualTo("fail  store: 511 MiB of 10240 MiB are free in /var/lib/quorate  - free some space; no run"
+                        + " starts unless 512 MiB are free");
         assertThat(StoreFindings.space(new Disk.Room("/var/lib/quorate", 1L << 30, 10L << 30))
                         .level())
                 .isEqualTo(CheckLine.Level.WARN);
@@ -314,7 +314,7 @@ final class CheckupTest {
     void a_folder_of_the_console_that_is_not_there_would_be_closed_to_the_people() throws InterruptedException {
         folder.write(ConfigurationFolder.CONSOLE_ONLY.replace("{socket: chat.sock}", "{socket: run/chat.sock}"));
         assertThat(lines())
-                .anyMatch(line -> line.startsWith("warn  console FOLDER/run/chat.sock: FOLDER/run is not there; ")
+                .anyMatch(line -> line.startsWith("warn  console FOLDER/run/chat.sock: FOLDER/run does not exist. ")
                         && line.endsWith("`install -d -m 0750 -g GROUP FOLDER/run`"));
     }
 
@@ -326,10 +326,10 @@ final class CheckupTest {
                 .replace("unix: bob", "slack: U024BE7LJ"));
         assertThat(lines())
                 .contains(
-                        "warn  console: nobody under people has a unix account  - write unix: LOGIN for each person"
-                                + " who should use it",
-                        "warn  console: allow-as lets root speak as any person, so two people may be one  - remove"
-                                + " allow-as outside of drills");
+                        "warn  console: nobody under people has a unix account  - add unix: LOGIN to each person who"
+                                + " should use the console",
+                        "warn  console: allow-as lets root speak as anybody, so root can approve its own plans  -"
+                                + " remove allow-as, unless this bot is only for drills");
     }
 
     @Test
@@ -339,8 +339,8 @@ final class CheckupTest {
                 "store: postgresql://quorate@127.0.0.1:1/quorate\nstore-password-file: etcd-password"));
         assertThat(lines())
                 .contains("fail  store: the journal postgresql://quorate@127.0.0.1:1/quorate cannot be reached: the"
-                        + " server gives no connection, or is going down or starting  - an empty database gets its"
-                        + " tables when the first bot starts; else look at the server");
+                        + " server gives no connection, or is going down or starting  - check the database server;"
+                        + " if the database is new, the first start of the bot creates its tables");
     }
 
     @Test
@@ -368,6 +368,6 @@ final class CheckupTest {
                         .json(Instant.parse("2026-11-22T02:11:42Z"))
                         .toString())
                 .isEqualTo("{\"at\":\"2026-11-22T02:11:42Z\",\"kind\":\"finding\",\"state\":\"warn\",\"text\":\"odd\","
-                        + "\"instead\":\"look\"}");
+                        + "\"instead\":\"look\",\"findings\":[]}");
     }
 }

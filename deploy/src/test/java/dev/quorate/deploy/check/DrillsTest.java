@@ -118,8 +118,9 @@ final class DrillsTest {
                 3, "/etc/systemd/system/etcd2.service.d/50.conf", "Environment=\"ETCD_FORCE_NEW_CLUSTER=true\"\n");
 
         assertThat(lines())
-                .hasSize(3)
-                .allMatch(line -> line.matches("fail.*force-new-cluster is still set on 10.0.1.3.*"));
+                .allMatch(line -> line.contains("force-new-cluster is still set on 10.0.1.3"))
+                .extracting(line -> line.substring(0, 4))
+                .containsExactly("warn", "fail", "fail", "fail");
     }
 
     @Test

@@ -72,8 +72,8 @@ final class SlackFindingsTest {
     void a_scope_that_nobody_needs_is_a_warning() {
         slack.scope("channels:manage", true);
         assertThat(lines())
-                .contains("warn  slack: scopes: channels:manage are granted and not needed  - take them away: what is"
-                        + " not granted cannot be stolen");
+                .contains("warn  slack: scopes: channels:manage are granted and not needed  - remove them, so that a"
+                        + " stolen token can do less");
     }
 
     @Test

@@ -76,11 +76,13 @@ final class MainTest {
         for (var command : new String[] {"serve", "check"}) {
             assertThat(quorate(command, "--config", config)).isEqualTo(2);
             assertThat(err())
-                    .startsWith("FOLDER/quorate.yaml:1: store: not a text; write sqlite:/var/lib/quorate/quorate.db\n");
+                    .startsWith("FOLDER/quorate.yaml:1: store: expected a single value; write"
+                            + " sqlite:/var/lib/quorate/quorate.db\n");
         }
         assertThat(quorate("record", "list", "--config", config)).isEqualTo(2);
         assertThat(err())
-                .isEqualTo("FOLDER/quorate.yaml:1: store: not a text; write sqlite:/var/lib/quorate/quorate.db\n");
+                .isEqualTo("FOLDER/quorate.yaml:1: store: expected a single value; write"
+                        + " sqlite:/var/lib/quorate/quorate.db\n");
         assertThat(quorate("chat", "--config", config, "-c", "health")).isEqualTo(2);
         assertThat(err())
                 .isEqualTo("FOLDER/quorate.yaml:1: the key chats is missing; write chats: {console: {socket:"
@@ -115,9 +117,8 @@ final class MainTest {
         assertThat(quorate("check", "--config", config)).isEqualTo(1);
         assertThat(out().lines())
                 .anyMatch(line -> line.startsWith("fail  endpoint http://127.0.0.1:1 of lab: ")
-                        && line.endsWith(
-                                "  - correct the endpoint, or ask `quorate health` before you start etcd there"));
-        assertThat(out()).matches("((ok  |warn|fail)  .*\n)+next: .*start etcd there.*\n");
+                        && line.endsWith("  - `quorate diagnose` says why"));
+        assertThat(out()).matches("((ok  |warn|fail)  .*\n)+next: .*quorate diagnose.*\n");
     }
 
     @Test
@@ -143,7 +144,7 @@ final class MainTest {
         assertThat(out())
                 .contains("fail  endpoint http://127.0.0.1:1 of lab: ")
                 .contains("ok    " + file + ": drop-in\n")
-                .contains(": not compared with lab, whose member list could not be read  - heal the cluster");
+                .contains(": not compared with lab, whose member list could not be read  - run `quorate diagnose`");
     }
 
     @Test

@@ -152,7 +152,7 @@ final class ServingTest {
         var refused = serve(config);
         try (var reader = refused.inputReader()) {
             assertThat(linesUntil(reader, "no such line").getLast())
-                    .contains("the record does not fit its hashes, and nothing is run on it: event 2 of")
+                    .contains("the record does not match its hashes, so the bot will not start: event 2 of")
                     .contains("was changed after it was written");
             assertThat(refused.waitFor(20, TimeUnit.SECONDS)).isTrue();
             assertThat(refused.exitValue()).isEqualTo(1);

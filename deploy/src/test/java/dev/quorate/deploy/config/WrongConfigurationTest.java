@@ -119,8 +119,8 @@ final class WrongConfigurationTest {
     void a_list_or_a_word_is_no_configuration() {
         var keys = "keys: store, store-password-file, store-key-file, store-folder, store-lease, clusters, people,"
                 + " policy, chats, witness";
-        assertThat(folder.complaint("- store\n")).isEqualTo("quorate.yaml:1: not a section; write " + keys);
-        assertThat(folder.complaint("quorate\n")).isEqualTo("quorate.yaml:1: not a section; write " + keys);
+        assertThat(folder.complaint("- store\n")).isEqualTo("quorate.yaml:1: expected a section; write " + keys);
+        assertThat(folder.complaint("quorate\n")).isEqualTo("quorate.yaml:1: expected a section; write " + keys);
     }
 
     @Test
@@ -135,7 +135,7 @@ final class WrongConfigurationTest {
     void a_file_that_everybody_can_write_is_refused() throws IOException {
         folder.put("quorate.yaml", ConfigurationFolder.WHOLE, "rw-rw-rw-");
         assertThat(folder.said(() -> ConfigurationFile.read(folder.file())))
-                .isEqualTo("quorate.yaml: everybody can write it, and it says who may approve; run chmod o-w"
+                .isEqualTo("quorate.yaml: anybody can edit this file, and so make themselves an approver; run chmod o-w"
                         + " quorate.yaml");
     }
 
@@ -147,8 +147,8 @@ final class WrongConfigurationTest {
         for (var open : new String[] {"etc/quorate", "etc"}) {
             Files.setAttribute(temporary.resolve(open), "unix:mode", 0777);
             assertThat(folder.said(() -> ConfigurationFile.read(below.file())))
-                    .isEqualTo("etc/quorate/quorate.yaml: everybody can write the folder " + open
-                            + ", and so put another file in its place, and it says who may approve; run chmod o-w "
+                    .isEqualTo("etc/quorate/quorate.yaml: anybody can write to the folder " + open
+                            + ", and so replace this file and become an approver; run chmod o-w "
                             + open);
             Files.setAttribute(temporary.resolve(open), "unix:mode", 0755);
         }
@@ -171,7 +171,7 @@ final class WrongConfigurationTest {
         assertThat(folder.said(() -> ConfigurationFile.read(linkToLink))).doesNotContain("everybody");
         Files.setAttribute(open, "unix:mode", 0777);
         assertThat(folder.said(() -> ConfigurationFile.read(linkToLink)))
-                .startsWith("link.yaml: everybody can write the folder open,");
+                .startsWith("link.yaml: anybody can write to the folder open,");
     }
 
     @Test
@@ -231,9 +231,9 @@ final class WrongConfigurationTest {
         assertThat(folder.complaint("a: " + "x".repeat(256 * 1024)))
                 .isEqualTo("quorate.yaml: is larger than 256 KiB; name the configuration of Quorate");
         assertThat(folder.complaint("[".repeat(200_000)))
-                .isEqualTo("quorate.yaml:1: more than 20 levels deep; nothing here needs that");
+                .isEqualTo("quorate.yaml:1: more than 20 levels deep; check the indentation and the brackets");
         assertThat(folder.complaint("a: &a [x, x]\nb: &b [*a, *a]\nc: [*b, *b]\n"))
-                .isEqualTo("quorate.yaml:1: anchors (&) and aliases (*) are not read here; write the value out, in"
+                .isEqualTo("quorate.yaml:1: anchors (&) and aliases (*) are not supported; write the value out, in"
                         + " quotes if it begins with & or *");
     }
 }

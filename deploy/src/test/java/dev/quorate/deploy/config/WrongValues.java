@@ -13,20 +13,20 @@ final class WrongValues {
 
     static Stream<Case> ofStore() {
         var store = "sqlite:quorate.db";
-        var database = "1: store: not the address of a database; write postgresql://user@host/database";
+        var database = "1: store: not a database URL; write postgresql://user@host/database";
         return Stream.of(
                 wrong(store, "mysql:x", "1: store: unknown kind of store; write sqlite:/var/lib/quorate/quorate.db"),
                 wrong(store, "'sqlite:'", "1: store: the file is missing; write sqlite:/var/lib/quorate/quorate.db"),
-                wrong(store, "", "1: store: not a text; write sqlite:/var/lib/quorate/quorate.db"),
-                wrong(store, "[a]", "1: store: not a text; write sqlite:/var/lib/quorate/quorate.db"),
+                wrong(store, "", "1: store: expected a single value; write sqlite:/var/lib/quorate/quorate.db"),
+                wrong(store, "[a]", "1: store: expected a single value; write sqlite:/var/lib/quorate/quorate.db"),
                 wrong(store, "\"sqlite:a\\0b\"", "1: store: not a path; write sqlite:/var/lib/quorate/quorate.db"),
                 wrong(store, "postgresql:db", database),
                 wrong(store, "postgresql://host/db", database),
                 wrong(
                         store,
                         "postgresql://me:secret@host/db",
-                        "1: store: this contains a password; write postgresql://user@host/database and put it into"
-                                + " store-password-file"),
+                        "1: store: this contains a password; write postgresql://user@host/database and put the"
+                                + " password into store-password-file"),
                 wrong(
                         store,
                         "postgresql://me@host/db",
@@ -34,11 +34,11 @@ final class WrongValues {
                 wrong(
                         store,
                         "postgresql://me@host/db?socketFactory=x",
-                        "1: store: knows no option socketFactory; write one of sslmode, sslrootcert"),
+                        "1: store: unknown option socketFactory; write one of sslmode, sslrootcert"),
                 wrong(
                         store,
                         "postgresql://me@host/db?sslmode=allow",
-                        "1: store: knows no sslmode allow; write one of disable, prefer, require, verify-ca,"
+                        "1: store: unknown sslmode allow; write one of disable, prefer, require, verify-ca,"
                                 + " verify-full"),
                 wrong(
                         store,
@@ -74,7 +74,8 @@ final class WrongValues {
                 wrong(
                         "prod-eu:",
                         "'prod eu':",
-                        "3: clusters.prod eu: not a name of a cluster; write letters, digits, dot, dash, underscore"),
+                        "3: clusters.prod eu: not a valid cluster name; use only letters, digits, dots, dashes and"
+                                + " underscores"),
                 wrong(endpoint, "10.0.1.2:2379", notAnEndpoint),
                 wrong(endpoint, "\"https://10.0.1.2\"", notAnEndpoint),
                 wrong(endpoint, "\"https://10.0.1.2:99999\"", notAnEndpoint),
@@ -92,7 +93,7 @@ final class WrongValues {
                 wrong(
                         "[\"https://10.0.1.1:2379\", \"https://10.0.1.2:2379\", \"https://10.0.1.3:2379\"]",
                         "[]",
-                        "4: clusters.prod-eu.endpoints: not a list with something in it; write"
+                        "4: clusters.prod-eu.endpoints: expected a list with at least one item; write"
                                 + " [\"http://10.0.1.1:2379\"]"),
                 wrong(
                         "    " + tls + "\n",
@@ -139,7 +140,7 @@ final class WrongValues {
                 wrong(
                         "\"10.0.1.4\": {}",
                         "\"-oProxyCommand=x\": {}",
-                        "8: clusters.prod-eu.hosts.-oProxyCommand=x: not an address of a host; write an IP address or"
+                        "8: clusters.prod-eu.hosts.-oProxyCommand=x: not a host address; write an IP address or"
                                 + " a DNS name"),
                 wrong(
                         "{port: 2222}",
@@ -181,13 +182,13 @@ final class WrongValues {
                 wrong(
                         "U024BE7LJ",
                         "U024BE7LH",
-                        "12: people.bob.slack: the account U024BE7LH belongs to alice already; an account is one"
-                                + " person's, write it once"),
+                        "12: people.bob.slack: the account U024BE7LH belongs to alice already; list each account under"
+                                + " one person only"),
                 wrong(
                         "unix: bob",
                         "unix: alice",
-                        "12: people.bob.unix: the account alice belongs to alice already; an account is one person's,"
-                                + " write it once"),
+                        "12: people.bob.unix: the account alice belongs to alice already; list each account under one"
+                                + " person only"),
                 wrong(
                         "U024BE7LJ",
                         "'@bob'",
@@ -204,8 +205,8 @@ final class WrongValues {
                 wrong(
                         "  bob:",
                         "  Bob Jones:",
-                        "12: people.Bob Jones: not a name; write up to 32 of a-z, 0-9, dot, dash, underscore, a letter"
-                                + " or digit first"),
+                        "12: people.Bob Jones: not a valid name; use up to 32 of a-z, 0-9, dot, dash and underscore,"
+                                + " starting with a letter or digit"),
                 wrong("  bob:", "  alice:", "12: the key alice is here twice, first in line 11; keep one"),
                 wrong(
                         "bob:   {slack: U024BE7LJ, unix: bob, groups: [etcd-oncall]}",
@@ -214,11 +215,11 @@ final class WrongValues {
                 wrong(
                         "unix: bob, groups: [etcd-oncall]",
                         "unix: bob, groups: etcd-oncall",
-                        "12: people.bob.groups: not a list with something in it; write [etcd-oncall]"),
+                        "12: people.bob.groups: expected a list with at least one item; write [etcd-oncall]"),
                 wrong(
                         "unix: bob, groups: [etcd-oncall]",
                         "unix: bob, groups: ['two words']",
-                        "12: people.bob.groups: two words is not a name of a group; write one such as etcd-oncall"));
+                        "12: people.bob.groups: two words is not a valid group name; write one such as etcd-oncall"));
     }
 
     static Stream<Case> ofPolicy() {
@@ -228,17 +229,17 @@ final class WrongValues {
                         "groups: [etcd-oncall]",
                         "groups: [sre]",
                         "14: policy.changing: nobody is in the group etcd-oncall, so nobody could approve; write"
-                                + " groups: [etcd-oncall] at people who may, or another group here"),
+                                + " groups: [etcd-oncall] for the people who may approve, or name another group here"),
                 wrong(
                         changing,
                         "changing: {from: [dba]}",
                         "14: policy.changing: nobody is in the group dba, so nobody could approve; write groups: [dba]"
-                                + " at people who may, or another group here"),
+                                + " for the people who may approve, or name another group here"),
                 wrong(
                         changing,
                         "changing: {approvals: 3}",
-                        "14: policy.changing: needs 3 approvals of etcd-oncall, where only 2 people are; add people to"
-                                + " the group or need fewer"),
+                        "14: policy.changing: needs 3 approvals from etcd-oncall, which has only 2 people; add people"
+                                + " to the group, or require fewer approvals"),
                 wrong(
                         changing,
                         "changing: {approvals: 0}",
@@ -246,7 +247,8 @@ final class WrongValues {
                 wrong(
                         changing,
                         "changing: {expires: 15}",
-                        "14: policy.changing.expires: not a time; write a time such as 30s, 15m or 1h, at most 24h"),
+                        "14: policy.changing.expires: not a duration; write a time such as 30s, 15m or 1h, at most"
+                                + " 24h"),
                 wrong(
                         changing,
                         "changing: {expires: 0m}",
@@ -260,11 +262,11 @@ final class WrongValues {
                 wrong(
                         changing,
                         "changing: {reason: yes}",
-                        "14: policy.changing.reason: not known; write required or optional"),
+                        "14: policy.changing.reason: unknown value; write required or optional"),
                 wrong(
                         "type-cluster-name: true",
                         "type-cluster-name: maybe",
-                        "16: policy.disaster.type-cluster-name: not a yes or no; write true or false"),
+                        "16: policy.disaster.type-cluster-name: not a boolean; write true or false"),
                 wrong(
                         changing,
                         "read-only: {}",
@@ -281,7 +283,7 @@ final class WrongValues {
         var discord = "{token-file: discord-token, guilds: [\"290926798626357999\"]}";
         var http = "bot-token-file: slack-bot, signing-secret-file: slack-signing";
         return Stream.of(
-                wrong("mode: socket", "mode: rtm", "18: chats.slack.mode: not known; write socket or http"),
+                wrong("mode: socket", "mode: rtm", "18: chats.slack.mode: unknown value; write socket or http"),
                 wrong(
                         ", app-token-file: slack-app",
                         "",
@@ -319,7 +321,7 @@ final class WrongValues {
                 wrong(
                         "socket: chat.sock",
                         "socket: " + "s".repeat(108),
-                        "20: chats.console.socket: longer than the 107 bytes that a socket's path can have; write"
+                        "20: chats.console.socket: longer than the 107 bytes allowed for a socket's path; write"
                                 + " /run/quorate/chat.sock"),
                 wrong(
                         "socket: chat.sock, ",
@@ -328,7 +330,7 @@ final class WrongValues {
                 wrong(
                         "allow-as: false",
                         "allow-as: sometimes",
-                        "20: chats.console.allow-as: not a yes or no; write true or false"),
+                        "20: chats.console.allow-as: not a boolean; write true or false"),
                 wrong(
                         "chats:",
                         "chats: {}\nchat:",
@@ -353,28 +355,28 @@ final class WrongValues {
                 wrong(
                         "witness: {rooms: " + rooms + ", syslog: " + syslog + "}",
                         "witness: {}",
-                        "21: witness: nobody is here; write rooms: [\"console:audit\"] or syslog:"
+                        "21: witness: no witness is configured; write rooms: [\"console:audit\"] or syslog:"
                                 + " logs.example.com:514"),
                 wrong("syslog:", "log:", "21: witness.log: unknown key; write one of rooms, syslog"));
     }
 
     static Stream<Case> ofYaml() {
-        var advice = ": not YAML here; check this line and those above: indentation, a blank after each colon, closing"
-                + " quotes";
+        var advice = ": invalid YAML; check this line and those above for indentation, a space after each colon, and"
+                + " closing quotes";
         return Stream.of(
-                wrong("people:\n", "people:\n\talice: {}\n", "11:1: a tab in the indentation; indent with blanks"),
+                wrong("people:\n", "people:\n\talice: {}\n", "11:1: a tab in the indentation; indent with spaces"),
                 wrong("  prod-eu:\n", "  prod-eu\n", "4:14" + advice),
                 wrong("\"console:ops\"]", "\"console:ops]", "11:39" + advice),
                 wrong(
                         "store:",
                         "store: &s sqlite:x\nstore-password-file: *s\nold:",
-                        "2: anchors (&) and aliases (*) are not read here; write the value out, in quotes if it begins"
+                        "2: anchors (&) and aliases (*) are not supported; write the value out, in quotes if it begins"
                                 + " with & or *"),
                 wrong(
                         "sqlite:quorate.db",
                         "!!java.net.URL [x]",
-                        "1: tags (!) are not read here; write the plain value, in quotes if it begins with !"),
+                        "1: tags (!) are not supported; write the plain value, in quotes if it begins with !"),
                 wrong("sqlite:quorate.db", "a\u0007b", "1: a control character, BEL; remove it"),
-                wrong("chats:", "---\nchats:", "18: a second document begins here; write everything into one"));
+                wrong("chats:", "---\nchats:", "18: a second YAML document begins here; merge it into the first"));
     }
 }

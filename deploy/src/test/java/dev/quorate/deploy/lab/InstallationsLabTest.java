@@ -88,7 +88,7 @@ final class InstallationsLabTest {
         try (var bot = LabBot.in(folder, Map.of("    ssh:", "    # ssh:"));
                 var check = LabBot.quorate("check", "--config", bot.config())) {
             assertThat(check.end(Duration.ofMinutes(1)).out())
-                    .anyMatch(line -> line.startsWith("ok") && line.contains("not looked at"));
+                    .anyMatch(line -> line.startsWith("ok") && line.contains("not checked, because"));
             assertThat(bot.says("alice", "health").text())
                     .contains("lab is healthy", "hold the same data")
                     .doesNotContain("NOT REACHED");

@@ -28,7 +28,7 @@ final class MisuseLabTest {
 
     @Test
     void a_configuration_that_is_no_yaml() throws InterruptedException {
-        wrong(Map.of("clusters:", "clusters: ["), "quorate.yaml:", "not YAML here");
+        wrong(Map.of("clusters:", "clusters: ["), "quorate.yaml:", "invalid YAML");
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What a check says of the texts in the document "etcd cluster runtime reconfiguration on CoreOS Container
 /// Linux".
 final class DocumentTest {
-    private static final String DISCOVERY = "is for the first start of a new cluster only";
+    private static final String DISCOVERY = "only works for the first start of a new cluster";
     private static final String LEFT = "still to be filled in: <PEER_ADDRESS>, <token>";
 
     @TempDir
@@ -33,10 +33,9 @@ final class DocumentTest {
         var lines = said("document-20-clct-etcd-member.conf", "20-clct-etcd-member.conf");
         assertThat(Folder.failures(lines))
                 .hasSize(5)
-                .allMatch(line -> line.contains(" is no argument: the colon belongs to YAML"))
-                .contains("fail  20-clct-etcd-member.conf: `--listen-peer-urls: http://0.0.0.0:2380` is no argument:"
-                        + " the colon belongs to YAML, and etcd stops at a flag it does not know  - write"
-                        + " --listen-peer-urls=\"http://0.0.0.0:2380\"");
+                .allMatch(line -> line.contains(" is YAML syntax"))
+                .contains("fail  20-clct-etcd-member.conf: `--listen-peer-urls: http://0.0.0.0:2380` is YAML syntax, so"
+                        + " etcd exits with an unknown flag  - write --listen-peer-urls=\"http://0.0.0.0:2380\"");
         assertThat(lines).anyMatch(line -> line.contains(DISCOVERY));
     }
 
@@ -99,6 +98,6 @@ final class DocumentTest {
         assertThat(Folder.failures(said("document-98-force-new-cluster.conf", "98-force-new-cluster.conf")))
                 .singleElement()
                 .asString()
-                .contains("each start with it throws every other member out of the cluster");
+                .contains("every start removes all other members from the cluster");
     }
 }

@@ -30,27 +30,27 @@ final class FileCheckTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "Environment=\"ETCD_NAME=\"n4\" | fail  30-join.conf:2: a quote that does not end | write"
+                "Environment=\"ETCD_NAME=\"n4\" | fail  30-join.conf:2: an unclosed quote | write"
                         + " Environment=\"NAME=VALUE\"",
                 "Environment=\"ETCD_NAME=\\\"n4\\\"\" | fail  30-join.conf: the value of ETCD_NAME has quotes in it |"
-                        + " write the value without them",
+                        + " remove them",
                 "Enviroment=ETCD_NAME=n4 | fail  30-join.conf:2: systemd knows no key Enviroment | write Environment=",
                 "environment=ETCD_NAME=n4 | fail  30-join.conf:2: systemd knows no key environment | write"
                         + " Environment=",
                 "Frobnicate=yes | warn  30-join.conf:2: systemd knows no key Frobnicate | remove it",
-                "Environment=ETCD_NAME | fail  30-join.conf:2: `ETCD_NAME` is no NAME=VALUE | write"
+                "Environment=ETCD_NAME | fail  30-join.conf:2: `ETCD_NAME` is not NAME=VALUE | write"
                         + " Environment=\"NAME=VALUE\"",
-                "Environment=ETCD_NAME=n%z | fail  30-join.conf:2: a % in `ETCD_NAME=n%z` that is no specifier |"
+                "Environment=ETCD_NAME=n%z | fail  30-join.conf:2: a % in `ETCD_NAME=n%z` is not a systemd specifier |"
                         + " write %%",
-                "Environment=ETCD_NAME=n%b | warn  30-join.conf:2: systemd puts something else for the % | write %%",
-                "Environment= | warn  30-join.conf:2: an empty Environment= takes back all | write UnsetEnvironment=",
+                "Environment=ETCD_NAME=n%b | warn  30-join.conf:2: systemd expands the % | write %%",
+                "Environment= | warn  30-join.conf:2: an empty Environment= clears all | write UnsetEnvironment=",
                 "Environment=ETCD_FORCE_NEW_CLUSTER=true | fail  30-join.conf: ETCD_FORCE_NEW_CLUSTER is on | remove"
-                        + " it as soon as the one member runs",
+                        + " it as soon as this member has started",
                 "ExecStart=/bin/etcd | fail  30-join.conf:2: the unit's own ExecStart= stays | write an empty"
                         + " ExecStart=",
                 "ExecStart=/ExecStart=/bin/a/ExecStart=/bin/b | fail  30-join.conf: ExecStart= appears 2 times | keep"
                         + " one",
-                "ExecStart=/ExecStart=/bin/etcd --name=\"n4 | fail  30-join.conf:3: a quote that does not end |"
+                "ExecStart=/ExecStart=/bin/etcd --name=\"n4 | fail  30-join.conf:3: an unclosed quote |"
                         + " close the quote",
                 "ExecStart=/ExecStart=/bin/etcd --force-new-cluster | fail  30-join.conf: --force-new-cluster is on |"
                         + " remove it",
@@ -62,21 +62,22 @@ final class FileCheckTest {
                         + " deletes | remove the line",
                 "ExecStartPre=/usr/bin/rm -rf /var/lib/etcd2/proxy | warn  30-join.conf:2: ExecStartPre deletes |"
                         + " remove the line once the member has started",
-                "Environment=ETCD_DISCOVERY=https://d.example/t | warn  30-join.conf: ETCD_DISCOVERY is for the first"
-                        + " start of a new cluster only | for a host that joins write initial-cluster",
+                "Environment=ETCD_DISCOVERY=https://d.example/t | warn  30-join.conf: ETCD_DISCOVERY only works for"
+                        + " the first start | for a host that joins write initial-cluster",
                 "Environment=ETCD_DISCOVERY=https://d.example/t ETCD_DISCOVERY_SRV=example | fail  30-join.conf:"
-                        + " ETCD_DISCOVERY and ETCD_DISCOVERY_SRV together | keep initial-cluster",
+                        + " ETCD_DISCOVERY and ETCD_DISCOVERY_SRV together | to join, keep only initial-cluster",
                 "ExecStart=/ExecStart=/bin/etcd --name=n4/Environment=ETCD_NAME= | fail  30-join.conf: --name and"
                         + " ETCD_NAME are both set, and etcd 3.4 and newer refuse to start | keep one of them",
                 "ExecStart=/ExecStart=/bin/etcd --name=n4/Environment=ETCD_NAME=n4 ETCD_IMAGE_TAG=v3.1.4 | warn "
                         + " 30-join.conf: --name and ETCD_NAME are both set, and the flag wins silently | keep one of"
                         + " them",
                 "ExecStart=/ExecStart=/bin/etcd --enable-v2=true/Environment=ETCD_IMAGE_TAG=v3.7.4 | fail "
-                        + " 30-join.conf: etcd 3.6 and newer stop at --enable-v2, which they do not know | remove it",
+                    + " 30-join.conf: etcd 3.6 and newer refuse to start with --enable-v2, which was removed | remove"
+                    + " it",
                 "ExecStart=/ExecStart=/opt/etcd-wrapper --name=n4 | warn  30-join.conf: --name is given beside the"
                         + " ETCD_NAME=%m | add a drop-in with [Service] and UnsetEnvironment=ETCD_NAME",
                 "Environment=ETCD_LISTEN_PEER_URLS=10.0.1.4:2380 | fail  30-join.conf: `10.0.1.4:2380` in"
-                        + " ETCD_LISTEN_PEER_URLS is no URL | write http://HOST:PORT",
+                        + " ETCD_LISTEN_PEER_URLS is not a valid etcd URL | write http://HOST:PORT",
                 "Environment=ETCD_LISTEN_CLIENT_URLS=http://10.0.1.4:2379"
                         + " ETCD_ADVERTISE_CLIENT_URLS=https://10.0.1.4:2379 | fail  30-join.conf:"
                         + " ETCD_ADVERTISE_CLIENT_URLS says https, and ETCD_LISTEN_CLIENT_URLS listens with http |"
@@ -105,9 +106,9 @@ final class FileCheckTest {
                 "ETCD_NAME=node4 ETCD_DISCOVERY=https://d.example/t | fail  30-join.conf: ETCD_DISCOVERY and"
                         + " ETCD_INITIAL_CLUSTER together",
                 "ETCD_NAME=node4 ETCD_INITIAL_CLUSTER_STATE=new | warn  30-join.conf: without"
-                        + " ETCD_INITIAL_CLUSTER_STATE=existing etcd founds a second cluster",
+                        + " ETCD_INITIAL_CLUSTER_STATE=existing etcd starts a second cluster",
                 "ETCD_NAME=node4 ETCD_INITIAL_CLUSTER=node4=10.0.1.4 | fail  30-join.conf: `node4=10.0.1.4` in"
-                        + " ETCD_INITIAL_CLUSTER is no NAME=URL",
+                        + " ETCD_INITIAL_CLUSTER is not NAME=URL",
                 "ETCD_NAME=node4 ETCD_INITIAL_CLUSTER=node1=https://10.0.1.1:2380,node4=http://10.0.1.4:2380 | fail "
                         + " 30-join.conf: http and https are mixed among the peers"
             })

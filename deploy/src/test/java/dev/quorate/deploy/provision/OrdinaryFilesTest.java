@@ -75,12 +75,12 @@ final class OrdinaryFilesTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 service(
-                        "a blank after a comma",
+                        "a space after a comma",
                         "Environment=\"ETCD_INITIAL_CLUSTER=" + LIST.replace(",", ", ") + "\""),
                 service("URL must not contain a path", "Environment=ETCD_LISTEN_PEER_URLS=http://10.30.0.11:2380/"),
                 service("no backslash at the end", "ExecStart=/bin/etcd\n --name kv1\n --data-dir=/data\n --debug"),
                 service("two backslashes at the end", "ExecStart=/bin/etcd \\\\\n --name kv1 \\\\\n --data-dir /data"),
-                service("quotes around the whole command", "ExecStart=\"/bin/etcd --name kv1\""),
+                service("the whole command is in quotes", "ExecStart=\"/bin/etcd --name kv1\""),
                 service("does not load the unit", "WorkingDirectory=var/lib/etcd"),
                 service("curly quotes", "Environment=“ETCD_NAME=kv1” “ETCD_INITIAL_CLUSTER_STATE=existing”"),
                 service(
@@ -91,25 +91,27 @@ final class OrdinaryFilesTest {
                         "--name and ETCD_NAME are both set",
                         "Environment=ETCD_NAME=kv2\n"
                                 + "ExecStart=/bin/sh -c \"GOMAXPROCS=$(nproc) exec /bin/etcd --name=kv2\""),
-                service("no blank around the =", "Environment=\"ETCD_DATA_DIR = /data/etcd\""),
-                service("write existing, in small letters", "Environment=ETCD_INITIAL_CLUSTER_STATE=EXISTING"),
+                service("no spaces around the =", "Environment=\"ETCD_DATA_DIR = /data/etcd\""),
+                service("write existing, in lowercase", "Environment=ETCD_INITIAL_CLUSTER_STATE=EXISTING"),
                 service("write Environment=", "Environment:\"A=1\""),
-                service("the data goes with the container", "ExecStart=/bin/docker run -v /a:/a etcd --data-dir /data"),
-                service("stop at --enable-v2", "ExecStart=/bin/podman run etcd:v3.6.1 etcd --enable-v2"),
-                arguments("the data goes with the container", "[Container]\nImage=etcd\nExec=--data-dir /data"),
-                arguments("stop at --enable-v2", "[Container]\nImage=etcd:v3.6.1\nExec=--enable-v2"),
+                service(
+                        "the data is lost when the container is removed",
+                        "ExecStart=/bin/docker run -v /a:/a etcd --data-dir /data"),
+                service("refuse to start with --enable-v2", "ExecStart=/bin/podman run etcd:v3.6.1 etcd --enable-v2"),
                 arguments(
-                        "deletes something",
-                        "[Container]\nImage=etcd\n[Service]\nExecStartPre=/bin/rm -r /data/member"),
-                arguments("the data goes with the container", pod("--data-dir=/scratch")),
-                arguments("stop at --enable-v2", pod("--enable-v2, --data-dir=/data")),
+                        "the data is lost when the container is removed",
+                        "[Container]\nImage=etcd\nExec=--data-dir /data"),
+                arguments("refuse to start with --enable-v2", "[Container]\nImage=etcd:v3.6.1\nExec=--enable-v2"),
+                arguments("deletes files", "[Container]\nImage=etcd\n[Service]\nExecStartPre=/bin/rm -r /data/member"),
+                arguments("the data is lost when the container is removed", pod("--data-dir=/scratch")),
+                arguments("refuse to start with --enable-v2", pod("--enable-v2, --data-dir=/data")),
                 arguments("write --name=kv1", pod("--name kv1")),
                 arguments("write data-dir", "name: kv1\ndata_dir: /data"),
-                arguments("write one text, with commas", "listen-peer-urls: [http://10.30.0.11:2380]"),
-                arguments("a line with `export`", "export ETCD_NAME=kv1"),
+                arguments("write one string, separated by commas", "listen-peer-urls: [http://10.30.0.11:2380]"),
+                arguments("a line that begins with `export`", "export ETCD_NAME=kv1"),
                 arguments(":2: a tab", "etcd:\n\tname: kv1"),
                 arguments(":2: a no-break space", "etcd:\n\u00a0\u00a0name: kv1"),
-                arguments(":1: a fence of Markdown", "```yaml\netcd:\n  name: kv1\n```"));
+                arguments(":1: a Markdown code fence", "```yaml\netcd:\n  name: kv1\n```"));
     }
 
     private static String pod(String flags) {

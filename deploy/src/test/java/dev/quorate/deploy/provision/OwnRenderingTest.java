@@ -155,7 +155,7 @@ final class OwnRenderingTest {
                 .filteredOn(line -> !line.startsWith("ok"))
                 .singleElement()
                 .asString()
-                .contains("http://10.0.1.4:2380 is in no list of prod-eu yet")
+                .contains("http://10.0.1.4:2380 is not a member of prod-eu yet")
                 .endsWith("  - say `add member node4 at 10.0.1.4`, which adds and starts it");
         add("10.0.1.4");
         assertThat(live().said(file))
@@ -202,7 +202,8 @@ final class OwnRenderingTest {
                 .containsExactly(
                         "ok    30-join.conf: drop-in",
                         "ok    30-join.conf: is member " + member.id()
-                                + " of prod-eu in a cluster of 3; what it says of the first start is ignored there");
+                                + " of prod-eu in a cluster of 3; a member with data ignores its initial-cluster"
+                                + " settings");
     }
 
     private static String drop(String name, String address) {
@@ -216,7 +217,7 @@ final class OwnRenderingTest {
         assertThat(Folder.failures(folder.said(folder.write("document.json", Folder.document("document.json")))))
                 .singleElement()
                 .asString()
-                .contains("--discovery is set, and prod-eu runs already: its token is used up");
+                .contains("--discovery is set, and prod-eu is already running: its token is used up");
     }
 
     @Test

@@ -45,9 +45,9 @@ final class UnitTextTest {
         assertThat(faults("A=b\nC=d\n[Service\nfoo bar\nX=y \\ \n"))
                 .containsExactly(
                         "1: no section is above this line, so systemd ignores it",
-                        "3: [Service is no section header, and systemd ignores what is below",
+                        "3: [Service is not a section header, so systemd ignores the lines below it",
                         "4: no `=` in `foo bar`, so systemd ignores it",
-                        "5: a blank after the backslash, so the line ends there");
+                        "5: a space after the backslash, so the line ends there");
     }
 
     @Test

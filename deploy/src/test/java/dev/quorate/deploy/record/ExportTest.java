@@ -118,7 +118,7 @@ final class ExportTest {
         assertThat(verified(cut, Optional.empty()))
                 .isInstanceOfSatisfying(
                         Verification.Broken.class,
-                        broken -> assertThat(broken.first()).contains("events are missing after"));
+                        broken -> assertThat(broken.first()).contains("Events are missing after"));
     }
 
     /// A forger who cuts off the end can rewrite the file's checkpoint, but not the one in the run's last message.
@@ -136,7 +136,7 @@ final class ExportTest {
                         Verification.Broken.class,
                         broken -> assertThat(broken.first())
                                 .contains("holds no event at " + end.position())
-                                .contains("its end was cut off"));
+                                .contains("Its end was cut off"));
     }
 
     /// Where another run's event came in between, the file does not show what preceded the next event.
@@ -159,7 +159,7 @@ final class ExportTest {
                 .isInstanceOfSatisfying(
                         Verification.Broken.class,
                         broken -> assertThat(broken.first())
-                                .isEqualTo("An event before event 3 is not what the checkpoint was taken of."));
+                                .isEqualTo("An event before event 3 does not match the checkpoint."));
     }
 
     private void propose(RunId run) {
@@ -217,7 +217,7 @@ final class ExportTest {
                 .isInstanceOfSatisfying(
                         Verification.Broken.class,
                         broken -> assertThat(broken.first()).contains("quorate record export RUN --format json"));
-        assertThat(verified("{", Optional.empty())).isEqualTo(new Verification.Broken("It is no whole JSON."));
+        assertThat(verified("{", Optional.empty())).isEqualTo(new Verification.Broken("It is not complete JSON."));
     }
 
     private RunExport paper() {

@@ -122,7 +122,7 @@ final class RecordTest {
         assertThat(listed(Instant.EPOCH, "prod-eu", 1)).containsExactly(newer);
         assertThat(RunList.of(journal, new RunList.Filter(Instant.EPOCH, Optional.of("prod"), 9))
                         .lines())
-                .containsExactly("no run on record fits --since and --cluster");
+                .containsExactly("no run matches --since and --cluster");
     }
 
     private List<String> listed(Instant since, String cluster, int limit) {

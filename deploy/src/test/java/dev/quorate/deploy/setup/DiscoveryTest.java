@@ -102,7 +102,7 @@ final class DiscoveryTest {
 
     @Test
     void without_a_terminal_nobody_is_asked_for_a_password() {
-        assertThatThrownBy(() -> found(none().at(guarded), Map.of())).hasMessageContaining("etcd wants a password");
+        assertThatThrownBy(() -> found(none().at(guarded), Map.of())).hasMessageContaining("etcd requires a password");
     }
 
     @Test

@@ -99,7 +99,7 @@ final class SetupTest {
         assertThat(Files.readString(config).replaceAll("(?m)^ *#.*\n.*\n", "")).isEmpty();
         assertThat(other).hasContent("of somebody else");
         assertThat(folder.resolve("2-etcd-password")).hasContent("secret");
-        assertThatThrownBy(() -> setup(config)).hasMessageContaining("I overwrite nothing");
+        assertThatThrownBy(() -> setup(config)).hasMessageContaining("already exists");
     }
 
     private static Setup setup(Path config) throws CannotSetUp {

@@ -8,6 +8,9 @@ import java.nio.file.Path;
 /// The client could not connect to a bot. The message is one line for the person at the terminal.
 final class BotUnreachable extends Exception {
     private static final long serialVersionUID = 1;
+    private static final String START =
+            "If it is just starting, try again in a few seconds. Otherwise start it with `sudo systemctl start"
+                    + " quorate` or `quorate serve --config FILE`.";
 
     private BotUnreachable(String message, Throwable cause) {
         super(message, cause);
@@ -19,11 +22,10 @@ final class BotUnreachable extends Exception {
 
     private static String why(Path socket, IOException cause) {
         if (Files.notExists(socket)) {
-            return "no bot listens at " + socket + "; start it with `quorate serve --config FILE`, or name its socket"
-                    + " with --socket";
+            return "no bot listens at " + socket + ". " + START;
         }
         return cause instanceof ConnectException
-                ? "the bot that listened at " + socket + " is gone; start it with `quorate serve --config FILE`"
+                ? "the bot that listened at " + socket + " is gone. " + START
                 : "you may not open " + socket + "; ask for the group that its directory belongs to";
     }
 }

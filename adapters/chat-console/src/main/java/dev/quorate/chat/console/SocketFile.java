@@ -105,15 +105,18 @@ final class SocketFile {
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
     }
 
-    /// Gives the socket the directory's group. A bot outside that group keeps its own, which admits fewer people,
-    /// never more.
+    /// Gives the socket the directory's group. If we are not in that group, the socket keeps ours, which is stricter.
     private static void takeGroup(Path socket) throws IOException {
         var group = Files.readAttributes(directory(socket), PosixFileAttributes.class)
                 .group();
+        var attributes = Files.getFileAttributeView(socket, PosixFileAttributeView.class);
         try {
-            Files.getFileAttributeView(socket, PosixFileAttributeView.class).setGroup(group);
+            // The packaged service may not call chown at all, not even to change nothing.
+            if (!attributes.readAttributes().group().equals(group)) {
+                attributes.setGroup(group);
+            }
         } catch (FileSystemException e) {
-            LOG.info("{} keeps the group of this process: it may not give it to {}", socket, group.getName());
+            LOG.info("{} keeps the bot's own group, because the bot may not change it to {}", socket, group.getName());
         }
     }
 

@@ -216,7 +216,8 @@ final class ConsoleClientTest {
         assertThat(said("health")).isEqualTo(2);
         assertThat(err())
                 .isEqualTo("quorate: no bot listens at " + socket()
-                        + "; start it with `quorate serve --config FILE`, or name its socket with --socket\n");
+                        + ". If it is just starting, try again in a few seconds. Otherwise start it with `sudo"
+                        + " systemctl start quorate` or `quorate serve --config FILE`.\n");
         assertThat(out()).isEmpty();
     }
 

@@ -66,7 +66,7 @@ public final class SetupCheck {
         if (channels.size() > MOST_ROOMS) {
             poor(
                     "rooms: only the first " + MOST_ROOMS + " of " + channels.size() + " were tried",
-                    "see yourself that the bot is in the others and may write there");
+                    "check by hand that the bot is in the others and may write there");
         }
     }
 
@@ -115,7 +115,7 @@ public final class SetupCheck {
                 Permissions.of(server.get(), member.get(), MissingNode.getInstance()), Permission.ADMINISTRATOR)) {
             poor(
                     "server " + guild + ": the bot is an administrator",
-                    "take that from its role: what is not granted cannot be stolen");
+                    "remove Administrator from its role, so that a stolen token can do less");
         }
     }
 
@@ -139,7 +139,7 @@ public final class SetupCheck {
         var missing = missing(may, Permissions.needed());
         var threads = missing(may, Permissions.forThreads());
         if (missing.isEmpty() && threads.isEmpty()) {
-            good(where + ": I may do there all that I need to");
+            good(where + ": I have all permissions that I need");
         }
         missing.forEach(permission -> bad(
                 where + ": " + permission.getName() + " is missing, "
@@ -165,9 +165,9 @@ public final class SetupCheck {
                 return Optional.of(body);
             }
             case Reply.No no -> bad(what + ": Discord says " + Advice.error(no), advice(no));
-            case Reply.Later _ -> bad(what + ": Discord wants no more calls for now", "try again in a minute");
+            case Reply.Later _ -> bad(what + ": Discord is rate-limiting the bot", "try again in a minute");
             case Reply.Unreached _ ->
-                bad(what + ": no answer from " + apiUrl, "check the network on the way, or chats.discord.api-url");
+                bad(what + ": no answer from " + apiUrl, "check the network, or chats.discord.api-url");
             case Reply.Unknown(var why) ->
                 bad(what + ": no answer from " + apiUrl + " (" + why + ")", "try again in a minute");
         }

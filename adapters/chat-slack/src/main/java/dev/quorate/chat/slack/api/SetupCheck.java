@@ -60,7 +60,7 @@ public final class SetupCheck {
             if (channels.size() > MOST_ROOMS) {
                 poor(
                         "rooms: only the first " + MOST_ROOMS + " of " + channels.size() + " were tried",
-                        "see yourself that the bot is in the others, and that nobody else is");
+                        "check by hand that the bot is in the others, and that nobody else is");
             }
         });
     }
@@ -93,7 +93,7 @@ public final class SetupCheck {
         if (!more.isEmpty()) {
             poor(
                     "scopes: " + String.join(", ", more) + " are granted and not needed",
-                    "take them away: what is not granted cannot be stolen");
+                    "remove them, so that a stolen token can do less");
         }
         if (granted.containsAll(needed.keySet())) {
             good("scopes: all " + needed.size() + " that are needed are granted");
@@ -150,12 +150,12 @@ public final class SetupCheck {
         } catch (IOException e) {
             bad(
                     what + ": no answer from " + apiUrl + " (" + e.getMessage() + ")",
-                    "check the network on the way, or chats.slack.api-url");
+                    "check the network, or chats.slack.api-url");
         } catch (RuntimeException e) {
             // The SDK throws this when it gets a proxy's page.
             bad(
                     what + ": " + apiUrl + " does not answer as Slack does",
-                    "check the proxy on the way, or chats.slack.api-url");
+                    "check your HTTP proxy, or chats.slack.api-url");
         }
         return Optional.empty();
     }
