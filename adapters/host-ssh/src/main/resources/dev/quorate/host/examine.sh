@@ -12,12 +12,13 @@ briefly() { timeout -k 0.2 "$@" 2>/dev/null; }
 journal() { briefly 1 journalctl --quiet --no-pager --all --output=short-unix "$@"; }
 
 # The last lines of a log whose text begins after WORDS words. One crash of a Go program prints hundreds of stack frames;
-# only the first of the database library is kept, since it tells a damaged file from a bug. A long line is cut between
-# two words, so that no half of a secret is left, which nobody would recognize.
+# only the first of the database library in the crashed goroutine is kept, since it tells a damaged file from a bug. A long
+# line is cut between two words, so that no half of a secret is left, which nobody would recognize.
 digest() { # WORDS LINES
   tr -d '\000' | awk -v words="$1" '
     { text = $0; for (i = 0; i < words; i++) sub(/^[^ ]* ?/, "", text) }
-    text ~ /^(panic|fatal error|unexpected fault)/ { crashed = 1 }
+    text ~ /^(panic|fatal error|unexpected fault)/ { crashed = 2 }
+    crashed && text ~ /^goroutine [0-9]/ { crashed-- }
     crashed && text ~ /^[^ (]*\/b?bolt[.\/]/ { crashed = 0; print; next }
     /^[ \t]/ || text ~ /^([ \t]|$|goroutine [0-9]|created by |runtime stack:|[a-z0-9]+ +0x[0-9a-f]+$|[^ ]+\(.*\)$)/ { next }
     length > 1200 { $0 = substr($0, 1, 1200); sub(/[^ ,]*$/, "") }
@@ -46,8 +47,14 @@ kubelet_log() {
 logs() {
   case $unit:$container in
     kubelet.service:*) pod_logs; kubelet_log ;;
-    # A pod whose manifest is gone or broken has no unit.
-    :) pod_logs; kubelet_log; say files "$(stat -L -c '%s %n' /etc/kubernetes/manifests /etc/kubernetes/manifests/etcd.yaml /var/lib/etcd*/member/wal/*.wal 2>/dev/null)" ;;
+    # A look finds neither a pod whose manifest is gone or broken, nor a container that has ended. A docker that is not
+    # running would be started by the question.
+    :)
+      pod_logs
+      kubelet_log
+      say files "$(stat -L -c '%s %n' /etc/kubernetes/manifests /etc/kubernetes/manifests/etcd.yaml /var/lib/etcd*/member/wal/*.wal 2>/dev/null)"
+      [ ! -f /run/docker.pid ] || { container=docker; container_log; }
+      ;;
     :*) container_log ;;
     *)
       own=$(journal --lines=1500 --unit="$unit" | digest 3 300)

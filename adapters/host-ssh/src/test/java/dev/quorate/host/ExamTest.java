@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
-import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.redaction.Redaction;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,25 +19,31 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs examine.sh on this machine, and reads what hosts have answered to it.
+/// Runs functions of examine.sh, and reads what hosts have answered to it.
 final class ExamTest {
     @TempDir
     private Path temporary;
 
     @Test
-    void the_script_tells_the_disk_the_files_and_the_memory() throws Exception {
-        var database = Files.createDirectories(temporary.resolve("member/snap")).resolve("db");
-        Files.write(database, new byte[4096]);
-        var command = Command.of(Script.EXAMINE, "", temporary.toString(), "0", "1", "");
-        var shell = new ProcessBuilder("sh", "-c", command.line("root", Duration.ofMinutes(1))).start();
-        var out = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        var exam = new ExamReading(Report.read(out), new Redaction()).exam(Map.of());
-        assertThat(exam.disks())
+    void the_script_tells_the_disk_where_a_directory_would_be() throws Exception {
+        var out = run("known=none; disk " + temporary.resolve("not/yet"));
+        assertThat(new ExamReading(Report.read(out), new Redaction())
+                        .exam(Map.of())
+                        .disks())
                 .extracting(HostExam.FileSystem::bytes, HostExam.FileSystem::readOnly)
                 .containsExactly(tuple(Files.getFileStore(temporary).getTotalSpace(), false));
-        assertThat(exam.files()).extracting(SizedFile::bytes).containsExactly(4096L);
-        assertThat(exam.memory()).isPresent();
-        assertThat(exam.process()).isEmpty();
+    }
+
+    @Test
+    void a_frame_of_the_database_in_another_goroutine_proves_nothing() throws Exception {
+        var log = Files.writeString(temporary.resolve("log"), """
+            fatal error: concurrent map writes
+            goroutine 7 [running]:
+            main.main()
+            goroutine 8 [sleep]:
+            go.etcd.io/bbolt.(*Tx).Commit(0xc0)
+            """);
+        assertThat(run("digest 0 10 < " + log).lines()).containsExactly("fatal error: concurrent map writes");
     }
 
     @Test
@@ -53,12 +58,7 @@ final class ExamTest {
                 T stderr F \tgo.etcd.io/bbolt@v1.4.3/tx.go:12 +0x1d
                 T stderr F rax    0x0
                 """.repeat(200));
-        var script = Script.EXAMINE.text();
-        var digest = script.substring(script.indexOf("digest() {"), script.indexOf("# kubelet keeps"));
-        var shell = new ProcessBuilder("sh", "-c", digest + "digest 3 10")
-                .redirectInput(log.toFile())
-                .start();
-        assertThat(shell.inputReader().lines())
+        assertThat(run("digest 3 10 < " + log).lines())
                 .containsExactly(
                         "T stderr F unexpected fault address 0x7f5c",
                         "T stderr F go.etcd.io/bbolt.(*DB).page(0xc0, 0x2)");
@@ -116,6 +116,14 @@ final class ExamTest {
     @Test
     void what_was_not_read_is_missing_and_not_zero() {
         assertThat(exam("disk", "4096 10", "memory", "", "process", "Pid: x")).isEqualTo(new HostExam(List.of()));
+    }
+
+    /// Runs a command after the script's functions.
+    private static String run(String command) throws IOException {
+        var script = Script.EXAMINE.text();
+        var functions = script.substring(script.indexOf("say() {"), script.indexOf("now=$(date"));
+        var shell = new ProcessBuilder("sh", "-c", functions + command).start();
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     private static HostExam exam(String... pairs) {

@@ -43,10 +43,15 @@ record LastStart(List<LogLine> lines) {
                 .filter(pattern -> last(pattern, log) >= 0)
                 .findFirst()
                 .orElse(BEGINNINGS.getFirst());
+        var running = host.unit().filter(UnitFacts::running).isPresent();
+        if (answers(host, seen) || (running && last(marker, sinceReady) < 0 && last(ENDED, sinceReady) < 0)) {
+            // This etcd has come up. Whatever it has complained about since did not keep it from starting.
+            return new LastStart(List.of());
+        }
         var begun = Math.max(0, last(marker, sinceReady));
         var latest = sinceReady.subList(begun, sinceReady.size());
         return new LastStart(
-                hasJustBegun(latest, host, seen)
+                running && hasJustBegun(latest, host, seen)
                         ? sinceReady.subList(Math.max(0, last(marker, sinceReady.subList(0, begun))), sinceReady.size())
                         : latest);
     }
@@ -74,11 +79,13 @@ record LastStart(List<LogLine> lines) {
     private static boolean hasJustBegun(List<LogLine> latest, HostView.Reached host, ClusterState seen) {
         var now = seen.at().plus(host.facts().skew());
         return !latest.isEmpty()
-                && host.unit().filter(UnitFacts::running).isPresent()
                 && last(ENDED, latest) < 0
-                && latest.getFirst().at().plus(JUST_BEGUN).isAfter(now)
-                && seen.answered().stream()
-                        .noneMatch(view -> view.endpoint().address().equals(host.address()));
+                && latest.getFirst().at().plus(JUST_BEGUN).isAfter(now);
+    }
+
+    private static boolean answers(HostView.Reached host, ClusterState seen) {
+        return seen.answered().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host.address()));
     }
 
     private static int last(Pattern pattern, List<LogLine> lines) {

@@ -88,6 +88,13 @@ final class HostCausesTest {
     }
 
     @Test
+    void what_a_running_etcd_complains_about_is_no_failed_start() {
+        var host = BrokenHost.ofThree()
+                .logs(STARTING, "ready to serve client requests", "open /etc/ssl/etcd.key: permission denied");
+        assertThat(host.where(one -> one.mainPid = 77).findings()).isEmpty();
+    }
+
+    @Test
     void a_line_of_an_earlier_start_does_not_count() {
         assertThat(BrokenHost.failingWith(TAKEN)
                         .logs(STARTING, "something else", EXITED)
