@@ -97,6 +97,8 @@ choose() {
 case $holder in *[!A-Za-z0-9:_.@-]*) holder= ;; esac
 if [ -z "$unit" ] && { [ -z "$holder" ] || [ "$port" != 2379 ]; }; then
   candidates="etcd2.service etcd-member.service etcd.service $(others)"
+  # Debian's alias outlives a mask of etcd.service, and would then pass for a unit of its own.
+  [ ! /etc/systemd/system/etcd2.service -ef /lib/systemd/system/etcd.service ] || candidates=${candidates#* }
   [ ! -f "$manifest" ] || candidates="kubelet.service $candidates"
   say candidates "$candidates"
 fi

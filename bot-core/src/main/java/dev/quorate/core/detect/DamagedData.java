@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class DamagedData implements HostCause {
     private static final Pattern DATABASE =
             Pattern.compile("freepages: failed to get all reachable pages|invalid freelist page|page \\d+ already"
-                    + " freed|assertion failed: (Page expected|page \\d|unexpected type)|invalid page type|unexpected"
+                    + " freed|assertion failed: (Page expected|page \\d|unexpected type)|invalid page (type|allocation)|unexpected"
                     + " type/flags|(open (database|backend)|open backend at).{0,400}(invalid database|checksum"
                     + " error|version mismatch|file size too"
                     + " small)|^(go\\.etcd\\.io|github\\.com/\\w+)/\\S*b?bolt[./]\\S*\\(.*\\)$|failed to unmarshal"
@@ -33,7 +33,8 @@ final class DamagedData implements HostCause {
                 + " error|WAL error .{0,80} cannot be repaired|(discovery failed|etcdmain: ).{0,20}(unexpected"
                 + " EOF|proto: )|state\\.commit \\d+ is out of range");
 
-    private static final Pattern OF_HOST = Pattern.compile(
+    private static final Pattern DIFFERENT = Pattern.compile("found data inconsistency with peers");
+private static final Pattern OF_HOST = Pattern.compile(
             ": permission denied|read-only file system|no space left on device|out of memory|cannot allocate memory"
                     + "|too many open files|file already locked");
     private static final Pattern CRASH = Pattern.compile("^(panic: |unexpected fault address)");
@@ -54,6 +55,11 @@ final class DamagedData implements HostCause {
             "etcd exits with \"crc mismatch\", \"max entry size limit exceeded\" or \"unexpected EOF\".",
             "A file of the write-ahead log is cut off, damaged or missing.");
 
+    private static final Code INCONSISTENT = code(
+            "data-inconsistent",
+            "etcd exits with \"found data inconsistency with peers\".",
+            "Its check at the start found other data than the other members have.");
+
     private static Code code(String id, String symptom, String cause) {
         return new Code(
                 id,
@@ -66,7 +72,7 @@ final class DamagedData implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_LOG);
+        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_LOG, INCONSISTENT);
     }
 
     @Override
@@ -94,7 +100,8 @@ final class DamagedData implements HostCause {
     private static Optional<Finding> damage(ExaminedHost host) {
         return logged(host, NO_DATABASE, MISSING_DATABASE, "its database is missing, or older than its log")
                 .or(() -> logged(host, LOG, DAMAGED_LOG, "its write-ahead log is damaged"))
-                .or(() -> logged(host, DATABASE, DAMAGED_DATABASE, "its database is damaged"))
+                .or(() -> logged(host, DIFFERENT, INCONSISTENT, "its data differs from that of the others"))
+.or(() -> logged(host, DATABASE, DAMAGED_DATABASE, "its database is damaged"))
                 .or(() -> host.data()
                         .filter(data -> data.damaged()
                                 && host.unit().filter(UnitFacts::running).isEmpty())

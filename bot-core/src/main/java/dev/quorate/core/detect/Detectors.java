@@ -76,7 +76,8 @@ public final class Detectors {
                 new WipedData(),
                 new ForeignData(),
                 new DamagedData(),
-                new StartTimeout(),
+                new TerminatedPod(),
+new StartTimeout(),
                 new StoppedUnit());
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 final class StoppedUnit implements HostCause {
     private static final Pattern STOPPED = Pattern.compile("^Stopp(ed|ing) ");
-    private static final Pattern LIMIT = Pattern.compile("Start request repeated too quickly");
+    private static final Pattern LIMIT = Pattern.compile("[Ss]tart request repeated too quickly");
     private static final Pattern KILLED = Pattern.compile("code=killed, status=(9/KILL|15/TERM)");
     private static final Pattern DEPENDENCY = Pattern.compile("^Dependency failed for ");
     private static final Pattern PANIC = Pattern.compile("panic");

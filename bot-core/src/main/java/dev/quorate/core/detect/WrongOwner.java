@@ -50,14 +50,14 @@ final class WrongOwner implements HostCause {
     private static Finding finding(ExaminedHost host, DataDirectory data, String strangers) {
         return CODE.on(
                         host.address(),
-                        data.path() + " on " + host.address() + " belongs to " + strangers + ", and etcd runs as "
+                        data.path() + " on " + host.address() + " belongs to " + strangers + ", and etcd runs as the user "
                                 + host.user() + ", who may not write there.")
                 .shownBy(host.lastStart().clues(DENIED))
                 .meaning("Only the owner is wrong, so the member needs no replacement for that.")
                 .curedBy(
                         host.isMember() && host.hasLog()
                                 ? List.of(new Cure.Command(
-                                        "Give the data back to " + host.user() + " and start etcd.",
+                                        "Give the data back to the user " + host.user() + " and start etcd.",
                                         "fix owner on " + host.address()))
                                 : new HostCures(host)
                                         .repair(

@@ -37,6 +37,7 @@ final class DataCausesTest {
         wal-damaged ~ 2026-11-22 02:11:31.1 C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired
         wal-damaged ~ {"level":"fatal","msg":"discovery failed","error":"wal: max entry size limit exceeded, recBytes: 634"}
         wal-damaged ~ {"level":"fatal","msg":"failed to open WAL","error":"wal: file not found"}
+        data-inconsistent ~ {"level":"fatal","msg":"discovery failed","error":"8e9e05c52164694d found data inconsistency with peers"}
         data-wiped ~ panic: tocommit(812) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?
         data-rolled-back ~ panic: tocommit(812) is out of range [lastIndex(640)]. Was the raft log corrupted, truncated, or lost?
         """)

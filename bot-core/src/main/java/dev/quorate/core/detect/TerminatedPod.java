@@ -1,0 +1,52 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// kubelet itself ends an etcd that has no complaint. Without a quorum that is only a consequence: a member that waits
+/// for the others passes no probe.
+final class TerminatedPod implements HostCause {
+    private static final Pattern SIGNAL = Pattern.compile("received signal; shutting down|received terminated signal");
+    private static final Code CODE = new Code(
+            "pod-terminated",
+            Layer.HOST,
+            Severity.WARNING,
+            "The pod is in CrashLoopBackOff, and its log ends with \"received signal; shutting down\".",
+            "kubelet ends it: a probe fails, or kubelet and containerd use different cgroup drivers.",
+            "Give the probe more time, or set SystemdCgroup = true for containerd.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(CODE);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        var isRestarted = host.unit().filter(unit -> unit.isPod() && unit.crashLoops() && !unit.masked()).isPresent();
+        var couldServe = host.quorum().isPresent() || host.seen().endpoints().size() == 1;
+        return host.lastStart()
+                .find(SIGNAL)
+                .filter(_ -> isRestarted && couldServe)
+                .map(line -> CODE.on(host.address(), "etcd on " + host.address() + " did not crash: it was told to shut down.")
+                        .shownBy(line.clue())
+                        .meaning("Its data is not the fault. If this repeats, kubelet ends the pod: either a probe fails,"
+                                + " or kubelet and containerd use different cgroup drivers.")
+                        .curedBy(
+                                new Cure.ByHand(
+                                        "On " + host.address() + ", look for failed probes. If there are some, raise their"
+                                                + " failureThreshold in " + Container.MANIFEST + ".",
+                                        "journalctl -u kubelet --since -1h | grep -i 'probe.*etcd' | tail"),
+                                new Cure.ByHand(
+                                        "If there are none, compare the drivers. With kubelet's driver systemd, containerd"
+                                                + " needs SystemdCgroup = true.",
+                                        "grep cgroupDriver /var/lib/kubelet/config.yaml",
+                                        "containerd config dump | grep SystemdCgroup")));
+    }
+}
