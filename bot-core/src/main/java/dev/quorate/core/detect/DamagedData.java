@@ -2,7 +2,6 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
-import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -17,12 +16,13 @@ import java.util.stream.Stream;
 final class DamagedData implements HostCause {
     private static final Pattern DATABASE =
             Pattern.compile("freepages: failed to get all reachable pages|invalid freelist page|page \\d+ already"
-                    + " freed|assertion failed: (Page expected|page \\d|unexpected type)|invalid page (type|allocation)|unexpected"
-                    + " type/flags|(open (database|backend)|open backend at).{0,400}(invalid database|checksum"
-                    + " error|version mismatch|file size too"
-                    + " small)|^(go\\.etcd\\.io|github\\.com/\\w+)/\\S*b?bolt[./]\\S*\\(.*\\)$|failed to unmarshal"
-                    + " (mvccpb|lease)|cannot unmarshal event|store\\.keyindex: .{0,60}unexpected|unexpected smaller"
-                    + " revision");
+                + " freed|assertion failed: (Page expected|page \\d|unexpected type)|invalid page"
+                + " (type|allocation)|unexpected type/flags|(open (database|backend)|open backend at).{0,400}(invalid"
+                + " database|checksum error|version mismatch|file size too small)|failed to unmarshal"
+                + " (mvccpb|lease)|cannot unmarshal event|store\\.keyindex: .{0,60}unexpected|unexpected smaller"
+                + " revision");
+    private static final Pattern IN_LIBRARY =
+            Pattern.compile("^(go\\.etcd\\.io|github\\.com/\\w+)/\\S*b?bolt[./]\\S*\\(.*\\)$");
     private static final Pattern NO_DATABASE = Pattern.compile(
             "failed to find database snapshot file|database snapshot file path error|database file .{0,300} (is"
                 + " missing|does not match)|recovering backend from snapshot error|failed to recover v3 backend from"
@@ -34,7 +34,7 @@ final class DamagedData implements HostCause {
                 + " EOF|proto: )|state\\.commit \\d+ is out of range");
 
     private static final Pattern DIFFERENT = Pattern.compile("found data inconsistency with peers");
-private static final Pattern OF_HOST = Pattern.compile(
+    private static final Pattern OF_HOST = Pattern.compile(
             ": permission denied|read-only file system|no space left on device|out of memory|cannot allocate memory"
                     + "|too many open files|file already locked");
     private static final Pattern CRASH = Pattern.compile("^(panic: |unexpected fault address)");
@@ -101,7 +101,9 @@ private static final Pattern OF_HOST = Pattern.compile(
         return logged(host, NO_DATABASE, MISSING_DATABASE, "its database is missing, or older than its log")
                 .or(() -> logged(host, LOG, DAMAGED_LOG, "its write-ahead log is damaged"))
                 .or(() -> logged(host, DIFFERENT, INCONSISTENT, "its data differs from that of the others"))
-.or(() -> logged(host, DATABASE, DAMAGED_DATABASE, "its database is damaged"))
+                .or(() -> logged(host, DATABASE, DAMAGED_DATABASE, "its database is damaged"))
+                .or(() -> logged(host, IN_LIBRARY, DAMAGED_DATABASE, "it crashes while it reads its database")
+                        .map(found -> found.shownBy(host.lastStart().clues(CRASH))))
                 .or(() -> host.data()
                         .filter(data -> data.damaged()
                                 && host.unit().filter(UnitFacts::running).isEmpty())
@@ -114,20 +116,12 @@ private static final Pattern OF_HOST = Pattern.compile(
         return host.lastStart()
                 .find(pattern)
                 .filter(line -> isAboutPresentFiles(line, host) && !isHostsFault(host))
-                .map(line -> down(host, code, why).shownBy(crash(host, line)));
+                .map(line -> down(host, code, why).shownBy(line.clue()));
     }
 
     /// etcd reports a file that it may not open, or has no memory for, with the same words as a damaged one.
     private static boolean isHostsFault(ExaminedHost host) {
         return host.lastStart().find(OF_HOST).isPresent();
-    }
-
-    /// A stack frame alone tells people nothing, so the panic above it is quoted too.
-    private static List<Clue> crash(ExaminedHost host, LastStart.Match line) {
-        return line.line().text().endsWith(")") && !line.line().text().contains("panic")
-                ? Stream.concat(host.lastStart().clues(CRASH).stream(), Stream.of(line.clue()))
-                        .toList()
-                : List.of(line.clue());
     }
 
     private static Finding down(ExaminedHost host, Code code, String why) {

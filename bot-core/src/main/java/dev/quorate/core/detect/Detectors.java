@@ -77,7 +77,7 @@ public final class Detectors {
                 new ForeignData(),
                 new DamagedData(),
                 new TerminatedPod(),
-new StartTimeout(),
+                new StartTimeout(),
                 new StoppedUnit());
     }
 

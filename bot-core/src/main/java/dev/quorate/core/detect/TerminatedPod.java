@@ -29,23 +29,28 @@ final class TerminatedPod implements HostCause {
 
     @Override
     public Optional<Finding> on(ExaminedHost host) {
-        var isRestarted = host.unit().filter(unit -> unit.isPod() && unit.crashLoops() && !unit.masked()).isPresent();
+        var isRestarted = host.unit()
+                .filter(unit -> unit.isPod() && unit.crashLoops() && !unit.masked())
+                .isPresent();
         var couldServe = host.quorum().isPresent() || host.seen().endpoints().size() == 1;
         return host.lastStart()
                 .find(SIGNAL)
                 .filter(_ -> isRestarted && couldServe)
-                .map(line -> CODE.on(host.address(), "etcd on " + host.address() + " did not crash: it was told to shut down.")
+                .map(line -> CODE.on(
+                                host.address(),
+                                "etcd on " + host.address() + " did not crash: it was told to shut down.")
                         .shownBy(line.clue())
-                        .meaning("Its data is not the fault. If this repeats, kubelet ends the pod: either a probe fails,"
-                                + " or kubelet and containerd use different cgroup drivers.")
+                        .meaning("Its data is not the fault. If this repeats, kubelet ends the pod: either a probe"
+                                + " fails, or kubelet and containerd use different cgroup drivers.")
                         .curedBy(
                                 new Cure.ByHand(
-                                        "On " + host.address() + ", look for failed probes. If there are some, raise their"
+                                        "On " + host.address()
+                                                + ", look for failed probes. If there are some, raise their"
                                                 + " failureThreshold in " + Container.MANIFEST + ".",
                                         "journalctl -u kubelet --since -1h | grep -i 'probe.*etcd' | tail"),
                                 new Cure.ByHand(
-                                        "If there are none, compare the drivers. With kubelet's driver systemd, containerd"
-                                                + " needs SystemdCgroup = true.",
+                                        "If there are none, compare the drivers. With kubelet's driver systemd,"
+                                                + " containerd needs SystemdCgroup = true.",
                                         "grep cgroupDriver /var/lib/kubelet/config.yaml",
                                         "containerd config dump | grep SystemdCgroup")));
     }

@@ -50,8 +50,8 @@ final class WrongOwner implements HostCause {
     private static Finding finding(ExaminedHost host, DataDirectory data, String strangers) {
         return CODE.on(
                         host.address(),
-                        data.path() + " on " + host.address() + " belongs to " + strangers + ", and etcd runs as the user "
-                                + host.user() + ", who may not write there.")
+                        data.path() + " on " + host.address() + " belongs to " + strangers
+                                + ", and etcd runs as the user " + host.user() + ", who may not write there.")
                 .shownBy(host.lastStart().clues(DENIED))
                 .meaning("Only the owner is wrong, so the member needs no replacement for that.")
                 .curedBy(

@@ -274,16 +274,18 @@ final class HostCausesTest {
 
     @Test
     void a_pod_that_is_told_to_end_is_a_cause_only_where_it_could_serve() {
-var host = BrokenHost.ofThree()
-  .where(one -> one.unit = Container.KUBELET)
-  .logs("ready to serve client requests", "{\"level\":\"info\",\"msg\":\"received signal; shutting down\"}");
-assertThat(host.finding("pod-terminated").meaning()).contains("probe", "cgroup");
-host.scene.silent(1).silent(3);
-assertThat(host.findings()).isEmpty();
-}
+        var host = BrokenHost.ofThree()
+                .where(one -> one.unit = Container.KUBELET)
+                .logs(
+                        "ready to serve client requests",
+                        "{\"level\":\"info\",\"msg\":\"received signal; shutting down\"}");
+        assertThat(host.finding("pod-terminated").meaning()).contains("probe", "cgroup");
+        host.scene.silent(1).silent(3);
+        assertThat(host.findings()).isEmpty();
+    }
 
-@Test
-void one_silent_host_is_unreachable_and_all_of_them_prove_nothing() {
+    @Test
+    void one_silent_host_is_unreachable_and_all_of_them_prove_nothing() {
         Consumer<SceneHost> away = host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Bring it up.");
         var host = BrokenHost.ofThree().where(away);
         assertThat(commands(host.finding("host-unreachable"))).isEmpty();
