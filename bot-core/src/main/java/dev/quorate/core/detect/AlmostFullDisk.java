@@ -12,7 +12,7 @@ import java.util.List;
 
 /// A member that is up and about to run out of disk space.
 final class AlmostFullDisk implements Detector {
-    private static final Code CODE = new Code(
+    static final Code CODE = new Code(
             "disk-almost-full",
             Layer.HOST,
             Severity.WARNING,

@@ -3,7 +3,6 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -47,10 +46,11 @@ final class FewMembers implements Detector {
     private static Cure cure(ClusterState seen, ClusterHealth.Clear clear) {
         return seen.hosts().stream()
                 .filter(host -> clear.members().stream().noneMatch(member -> member.isAt(host.address())))
-                .flatMap(host -> host.unit().map(HostView.UnitFacts::memberName).filter(Address::isValid).stream()
-                        .<Cure>map(name -> new Cure.Command(
-                                "Bring the others back, one at a time:",
-                                "add member " + name + " at " + host.address())))
+                .flatMap(host ->
+                        host.unit().flatMap(unit -> unit.setting("ETCD_NAME")).filter(Address::isValid).stream()
+                                .<Cure>map(name -> new Cure.Command(
+                                        "Bring the others back, one at a time:",
+                                        "add member " + name + " at " + host.address())))
                 .findFirst()
                 .orElseGet(() ->
                         new Cure.ByHand("Bring the others back with `add member`, or take them out of `endpoints` in my"

@@ -66,7 +66,7 @@ public final class Findings {
     }
 
     public static boolean isOwnRun(Finding finding) {
-        return new OwnRun().codes().contains(finding.code());
+        return List.of(OwnRun.HALTED, OwnRun.RUNNING).contains(finding.code());
     }
 
     /// What a run has stopped, emptied or added is no fault, and no other plan can run beside it. Only a cause on a
@@ -102,7 +102,7 @@ public final class Findings {
         if (finding.layer() == Layer.BOT) {
             return 0;
         }
-        if (List.of(MissingData.AHEAD, MissingData.LOST, LostQuorum.LOST, LostQuorum.HOSTS_AWAY)
+        if (List.of(MissingData.AHEAD, MissingData.LOST, LostQuorum.LOST, LostQuorum.HOSTS_AWAY, Unexplained.UNCLEAR)
                 .contains(finding.code())) {
             return 1;
         }

@@ -87,12 +87,9 @@ final class MissingData implements Detector {
         var now = copies.cluster();
         var sameId = then.cluster().equals(now.id());
         var finding = LOST.inCluster("The cluster has lost data: its revision was " + then.revision() + " at "
-                        + copies.time(then.at()) + " and is " + now.revision() + " now.")
-                .meaning(
-                        sameId
-                                ? ""
-                                : "It was cluster " + then.cluster() + " then, and is back at the earlier id "
-                                        + now.id() + ".");
+                        + copies.time(then.at()) + " and is " + now.revision() + " now"
+                        + (sameId ? "." : ", under an id that it had before a restore."))
+                .meaning(sameId ? "" : "It was cluster " + then.cluster() + " then, and is " + now.id() + " now.");
         // What is older than the restore would only distract from the member that has the restored data.
         if (!sameId && !copies.unique().isEmpty()) {
             return finding;

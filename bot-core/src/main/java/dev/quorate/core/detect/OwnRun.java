@@ -31,14 +31,36 @@ final class OwnRun implements Detector {
             "The plan stops and starts members.",
             "Wait for it.");
 
+    static final Code LEFT = new Code(
+            "left-masked",
+            Layer.PROCESS,
+            Severity.WARNING,
+            "A member stays down after a plan was aborted.",
+            "The plan has left its unit masked.",
+            "`start member X`.");
+
     @Override
     public List<Code> codes() {
-        return List.of(HALTED, RUNNING);
+        return List.of(HALTED, RUNNING, LEFT);
     }
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return seen.exam().underWay().stream().flatMap(run -> of(run).stream()).toList();
+        return seen.exam()
+                .underWay()
+                .map(run -> of(run).stream())
+                .orElseGet(() -> ExaminedHost.all(seen)
+                        .filter(host -> host.isMember() && StoppedUnit.isHeldByPlan(host))
+                        .map(OwnRun::left))
+                .toList();
+    }
+
+    private static Finding left(ExaminedHost host) {
+        return LEFT.on(host.address(), "A plan of mine has stopped and masked etcd on " + host.address() + ".")
+                .meaning("`status` shows whether that plan is still open.")
+                .curedBy(new Cure.Command(
+                        "If it is over, lift the mask. I compare the data before any start:",
+                        "start member " + host.address()));
     }
 
     private static Optional<Finding> of(OpenRun run) {

@@ -23,7 +23,7 @@ final class RunningBesideDisk implements Detector {
             "A member is healthy, and the disk for its data is not mounted.",
             "etcd writes to the directory below the mount point.",
             "Take the disk out of /etc/fstab if it is not used any more.");
-    private static final Code MOST = new Code(
+    static final Code MOST = new Code(
             "majority-beside-disks",
             Layer.CLUSTER,
             Severity.CRITICAL,

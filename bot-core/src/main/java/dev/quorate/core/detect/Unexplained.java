@@ -56,7 +56,10 @@ record Unexplained(ClusterState seen, List<Finding> found) {
                                         ? Stream.of(down(view.endpoint().address(), silent.why()))
                                         : Stream.empty())
                                 .toList();
-            case ClusterHealth.Blind(var reasons) -> isExplained(_ -> true) ? List.of() : List.of(unclear(reasons));
+            case ClusterHealth.Blind(var reasons) ->
+                isExplained(finding -> finding.layer() == Layer.BOT || finding.layer() == Layer.CLUSTER)
+                        ? List.of()
+                        : List.of(unclear(reasons));
         };
     }
 
@@ -109,10 +112,9 @@ record Unexplained(ClusterState seen, List<Finding> found) {
     }
 
     private Finding unclear(List<String> reasons) {
-        return UNCLEAR.inCluster("The endpoints disagree, and I do not know why.")
-                .shownBy(reasons.stream()
-                        .map(reason -> Clue.read(seen.at(), reason))
-                        .toList())
-                .curedBy(new Cure.ByHand("Check that all endpoints in my configuration belong to this cluster."));
+        return UNCLEAR.inCluster("I cannot judge the cluster, and I do not know why. " + String.join(" ", reasons))
+                .curedBy(new Cure.ByHand(
+                        "Check that all endpoints in my configuration belong to this cluster, and that my"
+                                + " login works at each."));
     }
 }

@@ -29,6 +29,7 @@ public final class NoticeLayout {
                         .offering(List.of(
                                 "brief " + card.request().plan().digest().brief()));
             case Notice.Timed(var answer, var times) -> of(answer, budget).withTimes(times, budget.line());
+            case Notice.Refused refused when !refused.commands().isEmpty() -> ReportLayout.of(refused, budget);
             // Commands to type must never be cut.
             case Notice.Refused(var refusal, _, _)
             when refusal.instead().contains("\n") ->

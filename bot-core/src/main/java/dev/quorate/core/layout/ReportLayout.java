@@ -2,13 +2,24 @@ package dev.quorate.core.layout;
 
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.notice.Notice;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Collectors;
-/// Lays out a report: prose first, and the columns at its end as a table.
+import java.util.stream.Stream;
 
+/// Lays out a report: prose first, and the columns at its end as a table.
 final class ReportLayout {
     private ReportLayout() {}
+
+    /// Lays out a refusal like a diagnosis, with a button for its cure.
+    static Sheet of(Notice.Refused refused, Budget budget) {
+        var refusal = refused.refusal();
+        var rows = Stream.concat(
+                Stream.of(Report.Row.headline(refusal.what()), Report.Row.text(refusal.why())),
+                refusal.instead().lines().map(Report.Row::text));
+        return of(Report.of(rows.toList()).offering(refused.commands()), budget);
+    }
 
     static Sheet of(Report report, Budget budget) {
         var rows = report.rows();

@@ -107,7 +107,13 @@ public record Diagnose() implements Question {
         var rows = new ArrayList<Report.Row>();
         var told = new HashSet<Code>();
         for (var finding : findings) {
-            if (finding.matters() && told.size() < EXPLAINED && told.add(finding.code())) {
+            if (findings.stream().noneMatch(Finding::matters)) {
+                rows.add(Report.Row.GAP);
+                rows.addAll(
+                        told.add(finding.code())
+                                ? FindingText.whole(finding)
+                                : List.of(Report.Row.text(finding.summary())));
+            } else if (finding.matters() && told.size() < EXPLAINED && told.add(finding.code())) {
                 rows.add(Report.Row.GAP);
                 rows.addAll(FindingText.cause(finding));
             } else {

@@ -10,6 +10,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Target;
@@ -46,10 +47,7 @@ public record Health() implements Question {
                 .findFirst();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
         for (var finding : findings.stream().limit(MOST_FINDINGS).toList()) {
-            rows.addAll(
-                    first.filter(finding::equals).isPresent()
-                            ? FindingText.whole(finding)
-                            : List.of(Report.Row.text(finding.summary())));
+            rows.addAll(first.filter(finding::equals).isPresent() ? FindingText.whole(finding) : briefly(finding));
         }
         if (findings.size() > MOST_FINDINGS) {
             rows.add(Report.Row.text("`diagnose` has " + (findings.size() - MOST_FINDINGS) + " more."));
@@ -67,6 +65,13 @@ public record Health() implements Question {
                 .judging(Findings.areHealthy(seen, findings))
                 .about(findings)
                 .offering(buttons.toList());
+    }
+
+    /// What concerns the whole cluster keeps its evidence, such as how far each copy of the data goes.
+    private static List<Report.Row> briefly(Finding finding) {
+        return finding.matters() && finding.subject() instanceof Subject.Cluster
+                ? FindingText.cause(finding.meaning(""))
+                : List.of(Report.Row.text(finding.summary()));
     }
 
     private static String data(ClusterState seen) {

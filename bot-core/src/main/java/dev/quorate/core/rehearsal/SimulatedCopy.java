@@ -16,7 +16,8 @@ record SimulatedCopy(int history, long revision, LogEnd end) {
         return new DatabaseEnd(
                 revision,
                 end.index(),
-                Optional.of(new StoredChange(HexFormat.of().toHexDigits(history), revision, revision)));
+                Optional.of(new StoredChange(HexFormat.of().toHexDigits(history), revision, revision))
+                        .filter(_ -> revision > 0));
     }
 
     static int historyOf(StoredChange change) {

@@ -65,7 +65,7 @@ record HostRepair(
         return ManifestCopies.on(
                 seen,
                 switch (seen.health()) {
-                    case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
+                    case ClusterHealth.Blind _ -> refusals.unclear(seen);
                     case ClusterHealth.Clear health -> withQuorum(new PlanContext(ask, seen, health), refusals, plan);
                     case ClusterHealth.NoQuorum _ -> withoutQuorum(ask, seen, refusals, plan);
                 });

@@ -48,7 +48,7 @@ public final class RecoverCluster implements Runbook {
     private static Planned byHealth(Ask ask, ClusterState seen) {
         var refusals = new Refusals("I did not plan to recover " + ask.cluster() + ".");
         return switch (seen.health()) {
-            case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
+            case ClusterHealth.Blind _ -> refusals.unclear(seen);
             case ClusterHealth.Clear health ->
                 new Leftovers(ask, seen)
                         .plan(new LostCluster(seen).named(ask.target("X")), Arithmetic.of(health))

@@ -2,8 +2,8 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.Refusals;
@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     /// `lost`: hosts that somebody has stated to be off.
     Optional<Refusal> refusal(Set<Address> lost) {
-        return hidden().or(this::foreign)
+        return Obstacles.ofTheBot(cluster.seen())
+                .map(refusals::forCause)
+                .or(this::foreign)
                 .or(() -> unseen(lost))
                 .or(() -> notLost(lost))
                 .or(this::answersFromNowhere)
@@ -26,17 +28,6 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .or(this::parked)
                 .or(this::severalClusters)
                 .or(this::duplicateMembers);
-    }
-
-    /// Only a quorum commits entries.
-    private Optional<Refusal> hidden() {
-        return Copies.growing(cluster.seen()).stream()
-                .findFirst()
-                .map(host -> refusals.no(
-                        "The data on " + host + " grew while I read it. So the cluster has a quorum, and only I cannot"
-                                + " reach it.",
-                        "Stop nothing. Check the network from my host to etcd's client ports (firewall, certificates),"
-                                + " then ask `health`."));
     }
 
     /// An old peer that comes back talks to the new cluster, because the id stays the same. Two are the old majority.

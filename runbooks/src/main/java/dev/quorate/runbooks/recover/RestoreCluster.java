@@ -46,7 +46,7 @@ public final class RestoreCluster implements Runbook {
     private static Planned byHealth(Ask ask, ClusterState seen) {
         var refusals = new Refusals("I did not plan to restore " + ask.cluster() + ".");
         return switch (seen.health()) {
-            case ClusterHealth.Blind(var reasons) -> refusals.blind(reasons);
+            case ClusterHealth.Blind _ -> refusals.unclear(seen);
             case ClusterHealth.Clear health
             when !new KeptCopies(seen).snapshotsBeyond(health.revision()).isEmpty() ->
                 servesLess(new Copies(seen, health), refusals);

@@ -111,7 +111,6 @@ public final class ReplaceMember implements Runbook {
         var guards = new HostGuards(refusals, now.seen(), place);
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
-                .or(() -> new SimplerRemedies(refusals, now.seen()).stopped(place))
                 .or(guards::unit)
                 .or(guards::directory)
                 .or(() -> guards.logOf(failed.id(), now.health().id())

@@ -2,7 +2,6 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
@@ -20,14 +19,8 @@ public final class Plans {
     /// Makes the plan if the cluster can be seen clearly and has a quorum, and refuses otherwise.
     public static Planned withQuorum(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
         return switch (seen.health()) {
-            case ClusterHealth.Blind(var reasons) ->
-                new LoneFounder(Refusals.nothingFor(ask), seen)
-                        .refusal()
-                        .orElseGet(() -> Refusals.nothingFor(ask).blind(reasons));
-            case ClusterHealth.NoQuorum(var findings) ->
-                new SimplerRemedies(Refusals.nothingFor(ask), seen)
-                        .withoutQuorum()
-                        .orElseGet(() -> Refusals.nothingFor(ask).noQuorum(findings, Copies.held(seen)));
+            case ClusterHealth.Blind _, ClusterHealth.NoQuorum _ ->
+                Refusals.nothingFor(ask).unclear(seen);
             case ClusterHealth.Clear health -> {
                 var now = new PlanContext(ask, seen, health);
                 yield unplannable(now)

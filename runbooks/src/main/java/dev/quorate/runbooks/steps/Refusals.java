@@ -2,19 +2,25 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The refusals that all runbooks share. `what` is the sentence that says what was not done.
 public record Refusals(String what) {
+    private static final int MOST_CAUSES = 4;
+
     public Refusal no(String why, String instead) {
         return new Refusal(what, why, instead);
     }
@@ -27,11 +33,22 @@ public record Refusals(String what) {
         return new Refusals("I planned nothing for " + ask.cluster() + ".");
     }
 
-    public Refusal blind(List<String> reasons) {
-        return no(
-                "My view of the cluster contradicts itself or is blocked: " + String.join(" ", reasons),
-                "Check for a network partition, a wrong endpoint in my configuration, or a login without rights. Then"
-                        + " ask again.");
+    public Refusal forCause(Finding cause) {
+        return no((cause.summary() + " " + cause.meaning()).strip(), FindingText.advice(cause));
+    }
+
+    /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes and the first cure.
+    public Refusal unclear(ClusterState seen) {
+        var causes = Findings.in(seen).stream().filter(Finding::matters).toList();
+        var first = causes.stream().filter(cause -> !cause.cures().isEmpty()).findFirst();
+        var why = causes.stream()
+                .sorted(Comparator.comparing(cause -> cause.subject() instanceof Subject.Host))
+                .limit(MOST_CAUSES)
+                .map(cause -> first.filter(cause::equals).isPresent()
+                        ? forCause(cause).why()
+                        : cause.summary())
+                .collect(Collectors.joining(" "));
+        return no(why, first.map(FindingText::advice).orElse("Find the cause first:\n`diagnose`"));
     }
 
     /// Refuses during a rolling upgrade from etcd 2 to 3: neither the v2 nor the v3 forms fit all members.
@@ -48,18 +65,6 @@ public record Refusals(String what) {
                         + ", so I need to run `etcdctl backup` on the host of a healthy voter. I cannot see the data"
                         + " on any such host.",
                 "Make one of these hosts reachable for me (see `health`), then ask again.");
-    }
-
-    /// `held` lists the copies of the data, the most advanced first.
-    public Refusal noQuorum(List<String> findings, List<Copies.Held> held) {
-        var data = held.stream().map(Copies.Held::words).collect(Collectors.joining(", "));
-        return no(
-                "No endpoint can read from a quorum, so no member can be removed or added: "
-                        + String.join("; ", findings) + "." + (data.isEmpty() ? "" : " On disk, " + data + "."),
-                "Repair the network if it is partitioned. Otherwise ask `recover cluster from "
-                        + (data.isEmpty()
-                                ? "X`, with a host that still has its data as X."
-                                : held.getFirst().host() + "`, which has the newest data that I could read."));
     }
 
     /// Refuses if no voter is healthy, as when the endpoints answer as members that are not in the list.

@@ -75,7 +75,7 @@ class DiagnoseTest {
     @Test
     void members_that_its_own_run_has_stopped_are_cured_by_that_run() throws InterruptedException {
         var plan = bot.plan("restart member 10.0.1.2");
-        bot.interceptor.before("Fence", () -> bot.stops("bob"));
+        bot.interceptor.before("StopMember", () -> bot.stops("bob"));
         bot.approve(plan);
         bot.awaits(RunState.STOPPED);
 
@@ -118,7 +118,8 @@ class DiagnoseTest {
 
     @Test
     void when_nothing_answers_it_does_not_blame_the_cluster() throws InterruptedException {
-        List.of(1, 2, 3).forEach(bot.cluster::powerOff);
+        List.of(1, 2, 3).forEach(bot.cluster::freeze);
+        List.of(1, 2, 3).forEach(bot.cluster::unreachable);
 
         assertThat(report().text())
                 .startsWith("I cannot see prod-eu.")

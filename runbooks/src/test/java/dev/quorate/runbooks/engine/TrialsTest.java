@@ -207,6 +207,6 @@ final class TrialsTest {
         bot.cluster.freeze(2);
 
         assertThat(bot.answer("alice", "health"))
-                .contains("CAUSE    10.0.1.1 and 10.0.1.3 cannot connect to peer port 2380 on 10.0.1.2");
+                .contains("10.0.1.1 and 10.0.1.3 cannot connect to peer port 2380 on 10.0.1.2");
     }
 }

@@ -80,7 +80,7 @@ class GrowRefusalsTest {
                         spare().silent(2)
                                 .silent(3)
                                 .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum")),
-                        "Otherwise ask `recover cluster from X`"));
+                        "No member can read from a quorum"));
     }
 
     private static Stream<Refused> host() {

@@ -153,7 +153,7 @@ class AfterRestoreTest {
             assertThat(bot.answer("alice", "health"))
                     .contains(
                             "10.0.1.1 has data that the cluster lacks",
-                            "ask `recover cluster from 10.0.1.1`",
+                            "\n  recover cluster from 10.0.1.1\n",
                             "revision was " + restored.revision());
             assertThat(bot.refusal("alice", "replace member 10.0.1.1")).contains("`recover cluster from 10.0.1.1`");
             assertThat(bot.refusal("alice", RESTORE)).contains("`recover cluster from 10.0.1.1`");

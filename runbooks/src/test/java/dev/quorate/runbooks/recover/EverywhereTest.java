@@ -104,7 +104,7 @@ class EverywhereTest {
             isKept(new ReplaceMember(), "replace member 10.0.1.1", scene, both);
             isKept(new RemoveMember(), "remove member 10.0.1.1", scene, both);
             assertThat(new Health().answer(Optional.empty(), scene.state()).text())
-                    .contains("is degraded", both, "`recover cluster from 10.0.1.1`");
+                    .contains("is degraded", both, "\n  recover cluster from 10.0.1.1\n");
             assertThat(recovering(scene, 1).steps())
                     .anyMatch(step -> step.title().endsWith("on 10.0.1.1 as a cluster of one"));
         }

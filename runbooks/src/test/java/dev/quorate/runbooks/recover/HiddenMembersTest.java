@@ -35,7 +35,7 @@ class HiddenMembersTest {
             assertThat(bot.answer("bob", "health")).contains("has a quorum").doesNotContain("recover cluster");
             for (var host : bot.interceptor.hidden) {
                 assertThat(bot.refusal("bob", "recover cluster from " + host + WHY))
-                        .contains("grew while I read it", "Stop nothing.");
+                        .contains("only I cannot reach it", "Stop nothing.");
             }
         }
     }

@@ -154,7 +154,7 @@ class LoneMemberTest {
             bot.outcome();
 
             assertThat(aborts(bot)).contains("etcd keeps running on 10.0.1.").doesNotContain("everything");
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
+            assertThat(bot.answer("bob", "health")).contains("2 of 3 members are up");
         }
     }
 }

@@ -57,7 +57,7 @@ class RecoverRefusalsTest {
                         "a look that contradicts itself",
                         FROM,
                         lone().silent(3, EndpointView.Silence.DENIED, "permission denied"),
-                        "lets nobody look"),
+                        "refuses my requests"),
                 no("a host that nobody spoke of", FROM, RecoverPlansTest.gone(lone(), 3), "add `lost 10.0.1.3`"),
                 no(
                         "a host that nobody spoke of and that is no endpoint",

@@ -204,7 +204,8 @@ class RecoverTroubleTest {
                             "etcd2.service; systemctl daemon-reload` and `mv -nT /var/lib/etcd2/member"
                                     + " /var/lib/etcd2/member.quorate-20261122T021140Z`. That starts nothing");
             assertThat(bot.answer("bob", "health"))
-                    .startsWith("prod-eu is up, but most of its members are gone: 1 voter, 1 healthy")
+                    .startsWith("prod-eu is up, but needs attention: 1 voter, 1 healthy")
+                    .contains("Most members are gone")
                     .contains(
                             "ALONE    my configuration has 3 endpoints, and 1 voter is left: losing 10.0.1.1 stops the"
                                     + " cluster");

@@ -169,7 +169,9 @@ class RestoreTest {
             told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("aborted: ");
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
+            assertThat(bot.answer("bob", "health"))
+                    .contains("2 of 3 members are up")
+                    .doesNotContain("recover cluster");
         }
     }
 

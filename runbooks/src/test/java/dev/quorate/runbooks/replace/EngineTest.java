@@ -143,8 +143,8 @@ class EngineTest {
     void health_says_who_is_down_and_why() throws InterruptedException {
         try (var bot = broken(3)) {
             assertThat(bot.answer("dave", "health"))
-                    .startsWith("prod-eu is degraded: 3 voters, 2 healthy, quorum 2, can lose 0")
-                    .contains("DOWN     10.0.1.2 (" + bot.cluster.memberOn(2) + ", voter): connection refused");
+                    .startsWith("prod-eu is degraded: 2 of 3 members are up. One more failure stops it.")
+                    .contains("its data is gone", "DOWN  10.0.1.2  connection refused");
         }
     }
 

@@ -131,9 +131,9 @@ class OtherDataTest {
             assertThat(bot.answer("alice", "health"))
                     .contains(
                             "prod-eu is up, but its members hold different data: ",
-                            "DATA     10.0.1.3 holds different data from the majority: 10.0.1.1, 10.0.1.2 at revision"
-                                    + " 41 with hash 00000029; 10.0.1.3 at revision 41 with hash ",
-                            "NEXT     Ask `replace member 10.0.1.3`");
+                            "10.0.1.3 holds different data from the majority.",
+                            "10.0.1.1, 10.0.1.2 at revision 41 with hash 00000029",
+                            "\n  replace member 10.0.1.3\n");
         }
     }
 

@@ -106,12 +106,12 @@ class ReplaceRefusalsTest {
                         "no quorum",
                         "10.0.1.2",
                         dead().silent(3).reading(1, new EndpointView.NotCurrent("it cannot read from a quorum")),
-                        "Otherwise ask `recover cluster from X`"),
+                        "No member can read from a quorum"),
                 no(
                         "blind",
                         "10.0.1.2",
                         dead().silent(3, EndpointView.Silence.DENIED, "permission denied"),
-                        "lets nobody look"),
+                        "refuses my requests"),
                 no("nobody healthy", "10.0.1.1", Scene.of(1).member(1, stranger()), "no healthy voter"),
                 no("a second voter down", "10.0.1.2", Scene.of(5).silent(2).silent(3), "10.0.1.3 back first"),
                 no("an alarm", "10.0.1.2", dead().alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT), "CORRUPT"),
@@ -216,7 +216,7 @@ class ReplaceRefusalsTest {
         assertThat(refusal.text()).contains(refused.key());
         assertThat(Stream.of(refusal.what(), refusal.why(), refusal.instead()))
                 .allSatisfy(sentence -> assertThat(sentence)
-                        .matches("(?s)[A-Z0-9a-z/].*[.?)]")
+                        .matches("(?s)[A-Z0-9a-z/].*[.?)`]")
                         .doesNotContain("null", "Optional", "Exception", ".."));
     }
 

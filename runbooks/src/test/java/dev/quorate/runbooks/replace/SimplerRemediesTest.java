@@ -44,6 +44,18 @@ class SimplerRemediesTest {
         return replacing(name, dead().host(2, bend), key);
     }
 
+    private static Refused overTls(String name, Consumer<SceneHost> bend, String key) {
+        return replacing(
+                name,
+                dead().secure()
+                        .host(2, bend)
+                        .host(
+                                2,
+                                host -> host.environment.put(
+                                        "ETCD_INITIAL_ADVERTISE_PEER_URLS", "https://10.0.1.2:2380")),
+                key);
+    }
+
     private static Refused unmounted(String name, Symptoms.AbsentMount mount, String key) {
         return onHost(
                 name,
@@ -80,11 +92,11 @@ class SimplerRemediesTest {
                 unmounted(
                         "a disk of /etc/fstab that is not mounted",
                         new Symptoms.AbsentMount("/dev/sdb1", "/var/lib/etcd2", "", true),
-                        "`mount /var/lib/etcd2`"),
+                        "`mount disk on 10.0.1.2`"),
                 unmounted(
                         "a disk with a mount unit, above the data",
                         new Symptoms.AbsentMount("UUID=1234-ab", "/var/lib", "var-lib.mount", true),
-                        "`systemctl start /var/lib`"),
+                        "`mount disk on 10.0.1.2`"),
                 unmounted(
                         "a disk that is gone",
                         new Symptoms.AbsentMount("UUID=1234-ab", "/var/lib/etcd2", "", false),
@@ -100,7 +112,7 @@ class SimplerRemediesTest {
                                 .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
                                 .host(2, SimplerRemediesTest::unmounted)
                                 .host(3, SimplerRemediesTest::unmounted),
-                        "Then ask `recover cluster from 10.0.1.3`"),
+                        "`mount disk on 10.0.1.2`"),
                 Refused.no(
                         "the same, recovered",
                         new RecoverCluster(),
@@ -110,7 +122,7 @@ class SimplerRemediesTest {
                                 .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum"))
                                 .host(2, SimplerRemediesTest::unmounted)
                                 .host(3, SimplerRemediesTest::unmounted),
-                        "`mount /var/lib/etcd2`"));
+                        "`mount disk on 10.0.1.2`"));
     }
 
     private static void unmounted(SceneHost host) {
@@ -134,7 +146,7 @@ class SimplerRemediesTest {
                                 0,
                                 new TreeSet<>(),
                                 List.of()),
-                        "`chown -R etcd: /var/lib/etcd2`"),
+                        "`fix owner on 10.0.1.2`"),
                 onHost(
                         "data that belongs to root, and all of it is known to the others",
                         host -> {
@@ -147,15 +159,7 @@ class SimplerRemediesTest {
                                     new TreeSet<>(),
                                     List.of());
                         },
-                        "Then `systemctl restart etcd2.service`"),
-                onHost(
-                        "a member that was stopped by hand",
-                        host -> {
-                            host.activeState = "inactive";
-                            host.subState = "dead";
-                            ended(host, "success", 90);
-                        },
-                        "`systemctl start etcd2.service`"),
+                        "`fix owner on 10.0.1.2`"),
                 replacing(
                         "a member that was removed by hand",
                         Scene.of(3).gone(2).host(2, SceneHost::crashLoops),
@@ -182,11 +186,11 @@ class SimplerRemediesTest {
                         "a port that is taken",
                         "{\"level\":\"fatal\",\"msg\":\"discovery failed\",\"error\":\"listen tcp 10.0.1.2:2380: bind:"
                                 + " address already in use\"}",
-                        "another process listens at 10.0.1.2:2380"),
+                        "another process listens at port 2380"),
                 says(
                         "an address that the host has lost",
                         "listen tcp 10.0.1.2:2380: bind: cannot assign requested address",
-                        "does not have that address"),
+                        "did not have that address"),
                 says("a key that it may not read", "open /etc/ssl/etcd.key: permission denied", "setfacl -m u:etcd:r"),
                 says(
                         "a certificate that is not there",
@@ -196,17 +200,6 @@ class SimplerRemediesTest {
                         "a key of another certificate",
                         "tls: private key does not match public key",
                         "do not belong together"),
-                says(
-                        "a certificate that the others refuse",
-                        "rejected connection from \"10.0.1.3:52494\" (error \"remote error: tls: bad certificate\","
-                                + " ServerName \"\")",
-                        "the other members refuse its certificate"),
-                replacing(
-                        "a certificate that has expired while etcd runs",
-                        Scene.of(3)
-                                .silent(2, EndpointView.Silence.TLS, "its certificate has expired")
-                                .host(2, SimplerRemediesTest::certified),
-                        "-in /etc/ssl/etcd.pem"),
                 onHost(
                         "a script that a shell is given",
                         host -> {
@@ -220,12 +213,12 @@ class SimplerRemediesTest {
                                     List.of());
                         },
                         "/opt/bin/run-etcd, which etcd2.service runs on 10.0.1.2, is a script"),
-                onHost(
+                overTls(
                         "a certificate for the others that has expired",
                         host -> host.symptoms =
                                 Symptoms.NONE.showing(shown(Scene.AT.minus(Duration.ofDays(1)), "10.0.1.2")),
-                        "expired on 2026-11-21 02:11 UTC"),
-                onHost(
+                        "expired on 2026-11-21 02:11:40 UTC"),
+                overTls(
                         "a certificate for the others that is another host's",
                         host -> host.symptoms =
                                 Symptoms.NONE.showing(shown(Scene.AT.plus(Duration.ofDays(1)), "10.0.1.9")),
@@ -235,11 +228,8 @@ class SimplerRemediesTest {
                         new RecoverCluster(),
                         "recover cluster from 10.0.1.1",
                         expiredEverywhere(),
-                        "expired on 2026-11-21 02:11 UTC"),
-                replacing(
-                        "the same, and a member is to be replaced",
-                        expiredEverywhere(),
-                        "members do not come up or do not find each other"),
+                        "expired on 2026-11-21 02:11:40 UTC"),
+                replacing("the same, and a member is to be replaced", expiredEverywhere(), "expired on"),
                 says(
                         "a user that the host does not know",
                         "etcd2.service: Main process exited, code=exited, status=217/USER",

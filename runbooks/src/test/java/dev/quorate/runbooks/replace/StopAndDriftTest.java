@@ -81,7 +81,7 @@ class StopAndDriftTest {
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.awaitsAfter(told, AT_REST).text()).contains("All changes were undone.");
-            assertThat(bot.answer("bob", "health")).contains("3 voters, 2 healthy");
+            assertThat(bot.answer("bob", "health")).contains("2 of 3 members are up");
         }
     }
 

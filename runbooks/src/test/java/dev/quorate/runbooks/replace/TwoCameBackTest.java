@@ -18,10 +18,10 @@ class TwoCameBackTest {
                     .contains(
                             "revision was 41 at ",
                             " and is 1 now",
-                            "10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1, 10.0.1.1 has"
-                                    + " revision 41",
-                            "NEXT     keep etcd stopped on 10.0.1.1, replace and remove nobody, and ask `recover"
-                                    + " cluster from 10.0.1.1`");
+                            "10.0.1.1 has data that the cluster lacks.",
+                            "the healthy two hold revision 1, 10.0.1.1 has revision 41",
+                            "Keep etcd stopped on 10.0.1.1",
+                            "\n  recover cluster from 10.0.1.1\n");
         }
     }
 

@@ -19,7 +19,7 @@ public record Refused(String name, RunbookCall asking, String key) {
         assertThat(refusal.text()).contains(key);
         assertThat(Stream.of(refusal.what(), refusal.why(), refusal.instead()))
                 .allSatisfy(sentence -> assertThat(sentence)
-                        .matches("(?s)[A-Z0-9a-z/`].*[.?)]")
+                        .matches("(?s)[A-Z0-9a-z/`].*[.?)`]")
                         .doesNotContain("null", "Optional", "Exception", ".."));
     }
 

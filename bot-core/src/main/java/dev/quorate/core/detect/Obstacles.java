@@ -1,0 +1,40 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The findings that make a plan pointless or would stop it half way. Runbooks refuse with them.
+public final class Obstacles {
+    private Obstacles() {}
+
+    /// What keeps etcd from working on this host would stop a new member too, after the old one is gone.
+    public static Optional<Finding> on(Address host, ClusterState seen) {
+        return Detectors.in(seen).stream()
+                .filter(finding -> finding.isOn(host)
+                        && finding.layer() == Layer.HOST
+                        && !finding.code().equals(AlmostFullDisk.CODE))
+                .filter(finding -> finding.matters() || !finding.code().equals(CertificateDates.EXPIRED))
+                .findFirst();
+    }
+
+    /// What a change of members would not cure, or would hide.
+    public static Optional<Finding> inCluster(ClusterState seen) {
+        return Stream.of(new RunningBesideDisk(), new Quota())
+                .flatMap(detector -> detector.in(seen).stream())
+                .filter(finding ->
+                        List.of(RunningBesideDisk.MOST, Quota.EXCEEDED).contains(finding.code()))
+                .findFirst();
+    }
+
+    /// The bot's own trouble, which can make a healthy cluster look lost.
+    public static Optional<Finding> ofTheBot(ClusterState seen) {
+        return Findings.in(seen).stream()
+                .filter(finding -> finding.layer() == Layer.BOT && finding.matters())
+                .findFirst();
+    }
+}

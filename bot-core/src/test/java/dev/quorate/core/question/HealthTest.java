@@ -1,0 +1,109 @@
+package dev.quorate.core.question;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Sighting;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.finding.Report;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HealthTest {
+    private static Scene old() {
+        return Scene.of(3).version(1, "2.3.8").version(2, "2.3.8").version(3, "2.3.8");
+    }
+
+    private static Report health(ClusterState seen) {
+        return new Health().answer(Optional.empty(), seen);
+    }
+
+    @Test
+    void of_etcd_2_alone_it_says_what_up_means() {
+        assertThat(health(old().state()).text())
+                .startsWith("prod-eu is healthy")
+                .contains("etcd 2.3.8", "Over the v2 API");
+        assertThat(health(old().version(3, "3.0.17").state()).text()).doesNotContain("v2 API");
+    }
+
+    @Test
+    void state_cause_and_cure_come_before_the_members() {
+        var scene = Scene.of(3)
+                .silent(2)
+                .host(2, SceneHost::crashLoops)
+                .host(
+                        2,
+                        host -> host.symptoms =
+                                Symptoms.NONE.saying(List.of("open /etc/ssl/etcd.key: permission denied")));
+
+        assertThat(health(scene.state()).text())
+                .containsSubsequence(
+                        "prod-eu is degraded", "etcd may not open /etc/ssl/etcd.key", "setfacl", "\n  DOWN  10.0.1.2");
+    }
+
+    @Test
+    void a_release_with_a_known_bug_is_named_and_still_healthy() {
+        var report = health(Scene.of(3).version(2, "3.6.2").state());
+
+        assertThat(report.text()).contains("etcd 3.6.2 may panic at its next start");
+        assertThat(report.verdict()).isEqualTo(Report.Verdict.HEALTHY);
+    }
+
+    @Test
+    void a_full_database_is_in_the_first_line() {
+        assertThat(health(Scene.of(3).alarm(Scene.id(3), Alarm.Kind.NOSPACE).state())
+                        .text())
+                .startsWith("prod-eu is up, but writes are refused (alarm NOSPACE)")
+                .containsSubsequence(
+                        "compaction --physical 41\n", "10.0.1.1:2379 --command-timeout=10m defrag\n", "alarm disarm\n");
+    }
+
+    @Test
+    void a_masked_host_has_no_figure_that_was_not_read() {
+        var scene = Scene.of(3).silent(2).host(2, SceneHost::fenced).host(2, host -> host.freeBytes = 0);
+
+        assertThat(health(scene.state()).text().lines().filter(line -> line.contains("DOWN")))
+                .containsExactly("  DOWN  10.0.1.2  connection refused, etcd2.service masked");
+    }
+
+    /// All keys are gone a minute later, and every member is well.
+    @Test
+    void a_revision_that_went_back_is_told_with_what_still_has_it() {
+        var before = Optional.of(new Sighting(Scene.CLUSTER, 41, 51, Scene.AT.minusSeconds(60)));
+        var lost = health(Scene.of(3)
+                .revision(1)
+                .snapshot(new Snapshot(Scene.AT, "/state/snapshots/prod-eu/a.db", 20_480, "00", 39))
+                .host(2, host -> host.entries.add("member.quorate-20261122T011140Z"))
+                .state()
+                .with(before));
+
+        assertThat(lost.verdict()).isEqualTo(Report.Verdict.UNHEALTHY);
+        assertThat(lost.text())
+                .startsWith("prod-eu is up, but it lacks data")
+                .contains(
+                        "revision was 41 at 02:10 UTC and is 1 now",
+                        "a.db (revision 39)",
+                        "member.quorate-20261122T011140Z on 10.0.1.2");
+        assertThat(health(Scene.of(3).state().with(before)).verdict()).isEqualTo(Report.Verdict.HEALTHY);
+    }
+
+    @Test
+    void without_a_quorum_it_says_how_far_each_copy_goes() {
+        var scene = Scene.of(3)
+                .at(2, 1)
+                .reading(2, new EndpointView.NotCurrent("it cannot read from a quorum"))
+                .silent(3)
+                .silent(1)
+                .host(1, SceneHost::crashLoops)
+                .host(1, host -> host.holds(298, 20, Shared.UNKNOWN));
+
+        assertThat(health(scene.state()).text()).contains("10.0.1.1 has revision 298, 10.0.1.2 has revision 1\n");
+    }
+}
