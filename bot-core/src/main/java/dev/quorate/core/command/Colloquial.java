@@ -1,89 +1,206 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// Interprets informal phrases from people who do not know the commands. It never turns such a phrase into a vote or
-/// an order: the phrase becomes an `Intent`, which is answered with the command to type.
-public final class Colloquial {
-    private static final int LONGEST = 200;
-    private static final String ADDRESSING = "(?i)^(?:[@/]?quorate[:,]? +|/|please +)";
-    private static final String PLAN = "(?: it| ([0-9a-f]{8,64}))?";
+/// Understands people who do not know the commands. Their words become a question, or advice with the command to say.
+/// They never become a vote or an order, and only the fixed [#SHORTHANDS] ask for a plan.
+public record Colloquial(Grammar grammar, Known known) {
+    /// What follows in a longer paste is not read.
+    private static final int LONGEST = 16_000;
+
+    private static final Pattern ADDRESSING = Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/|please +)");
+
+    /// Whoever writes like this in words that we do not know is most likely in trouble.
+    private static final Pattern SHOUTED_OR_FOREIGN = Pattern.compile("!|[\\p{L}&&\\P{ASCII}]");
 
     /// A whole phrase in lower case, and the command for it.
-    private static final List<Map.Entry<String, String>> COMMANDS = List.of(
-            Map.entry("(health|members|status|help|clusters|whoami)( on \\S+)?", "$0"),
-            Map.entry(
-                    "(is|are) .*\\b(ok|okay|up|down|fine|healthy|alive|dead|broken)\\b.*|why .*|how('?s| is| are) .*",
-                    "health"),
-            Map.entry(
-                    "what('?s| is) (wrong|broken|up|going on).*|diagnose.*|etcdctl .*(health|status|alarm list).*",
-                    "health"),
-            Map.entry("(etcdctl .*)?member list.*|(list|show) members|who('?s| is) (the )?leader", "members"),
-            Map.entry(
-                    "what('?s)? (now|next|happened)|now what|where are we|what (do|should) (i|we) do( now)?", "brief"),
-            Map.entry(
-                    "(?:re)?start (?:etcd |member )?(?:on )?(?!etcd\\b|member\\b|cluster\\b)(\\S+)( on \\S+)?",
-                    "restart member $1$2"),
+    private static final List<Map.Entry<String, String>> SHORTHANDS = List.of(
+            Map.entry("(?:re)?start (?:etcd |member )?(?:on )?([\\w.:-]+)( on \\S+)?", "restart member $1$2"),
             Map.entry(
                     "(?:(?:take|make|save) (?:a )?|etcdctl )?(?:snapshot|backup)(?: save)?( on \\S+)?",
                     "save snapshot$1"),
             Map.entry("(?:etcdctl )?defrag(?:ment)?(?: etcd)?( on \\S+)?", "defragment cluster$1"));
 
-    public enum Intent {
-        FIX("(?:fix|repair|heal)(?: member| etcd on)?(?: (\\S+(?: on \\S+)?))?"),
-        RESTART("restart(?: etcd)?()"),
-        YES("(?:yes|y|ok|okay|go|go ahead|do it|lgtm|approved?|\\+1)" + PLAN),
-        TAKE_BACK("(?:cancel|undo|roll ?back|revert|withdraw|reject|no)" + PLAN),
-        HALT("(?:pause|halt|hold|hold on|wait|freeze)(?: now)?" + PLAN),
-        GO_ON("(?:continue|go on|carry on|proceed|try again)" + PLAN),
-        AGAIN("ask again ([0-9a-f]{8,64})");
-
-        private final Pattern phrase;
-
-        Intent(String phrase) {
-            this.phrase = Pattern.compile(phrase);
-        }
-
-        /// Returns the subject of the wish, which may be an empty string. Returns empty if the text is not this wish.
-        public Optional<String> in(String text) {
-            var found = phrase.matcher(plain(text));
-            return found.matches() ? Optional.of(Objects.requireNonNullElse(found.group(1), "")) : Optional.empty();
-        }
+    /// Parses a line that is addressed to the bot as a command, or as a shorthand for one.
+    public static ParsedCommand command(Grammar grammar, String line) {
+        var parsed = grammar.parse(line);
+        return parsed instanceof ParsedCommand.NotUnderstood ? grammar.parse(spelledOut(unaddressed(line))) : parsed;
     }
 
-    private Colloquial() {}
-
-    /// Translates the text into a command of the grammar, or passes it through if no phrase matches.
-    public static String command(String text) {
-        var parts = text.split("(?i)\\sbecause\\s", 2);
-        var plain = plain(parts[0]);
-        var reason = parts.length == 2 ? " because " + parts[1] : "";
-        return COMMANDS.stream()
-                .filter(one -> plain.matches(one.getKey()))
-                .findFirst()
-                .map(one -> plain.replaceFirst("^(?:" + one.getKey() + ")$", one.getValue()) + reason)
-                .orElseGet(() -> text.strip().replaceFirst(ADDRESSING, ""));
+    private static String unaddressed(String line) {
+        return ADDRESSING.matcher(line.strip()).replaceFirst("");
     }
 
-    private static String plain(String text) {
-        return text.length() > LONGEST
+    private static String spelledOut(String line) {
+        var parts = line.split("(?i)\\sbecause\\s", 2);
+        var plain = parts[0].length() > Words.LONGEST
                 ? ""
-                : text.strip()
-                        .replaceFirst(ADDRESSING, "")
-                        .toLowerCase(Locale.ROOT)
-                        .replace('\u2019', '\'')
-                        .replaceAll("\\s+", " ")
-                        .replaceFirst("[?!. ]+$", "");
+                : Words.of(parts[0].replace('?', ' ')).line().toLowerCase(Locale.ROOT);
+        return SHORTHANDS.stream()
+                .filter(one -> plain.matches(one.getKey()))
+                .map(one -> plain.replaceFirst("^(?:" + one.getKey() + ")$", one.getValue()))
+                .filter(command ->
+                        !Vocabulary.has(Words.of(command).words().getLast()) || !command.startsWith("restart"))
+                .findFirst()
+                .map(command -> command + (parts.length == 2 ? " because " + parts[1] : ""))
+                .orElse(line);
     }
-    /// Checks whether a button may send this command as its user. Only a plan's card has buttons for votes and orders.
-    public static boolean mayBeButton(String command) {
-        return command.length() <= 75
-                && command.matches("(diagnose|health|members|status|brief|recheck|ask again|save"
-                        + " snapshot|(replace|restart|promote) member)( (?![A-Z]+\\b)[\\w.:-]+)*");
+
+    /// Returns what an addressed message means. A [RunWish] is left as it is, since its answer depends on the runs.
+    ///
+    /// - `parsed`: what [#command] made of it
+    /// - `typed`: the message with its line breaks
+    public ParsedCommand meaning(ParsedCommand parsed, String typed) {
+        if (isMeant(parsed)
+                ? !(isHelp(parsed) && isCry(typed))
+                : RunWish.of(typed).isPresent()) {
+            return parsed;
+        }
+        var text = unaddressed(Passwords.hidden(typed.substring(0, Math.min(LONGEST, typed.length())))
+                .replace('\u00a0', ' '));
+        var sentence = Sentence.of(text, known);
+        var replies = new Replies(grammar, known, sentence.cluster());
+        var wishes = new Wishes(sentence, replies);
+        var begun = grammar.begun(text).filter(command -> !command.isQuestion());
+        if (begun.isPresent()) {
+            return wishes.find()
+                    .filter(_ -> !begun.get().decides() && sentence.clauses().size() == 1)
+                    .orElse(parsed);
+        }
+        var topics = new Topics(sentence, replies);
+        return pasted(text, sentence, replies)
+                .or(() -> tidied(text, parsed))
+                .or(() -> objection(sentence, replies))
+                .or(wishes::find)
+                .or(topics::particular)
+                .or(wishes::unknown)
+                .or(topics::general)
+                .or(() -> Optional.of(replies.advice("I am here.", Grammar.FIRST_STEPS, "diagnose", "help"))
+                        .filter(_ -> topics.isSmallTalk()))
+                .or(() -> Optional.of(replies.diagnosis(Optional.empty()))
+                        .filter(_ -> SHOUTED_OR_FOREIGN.matcher(text).find()))
+                .orElse(parsed);
+    }
+
+    /// Whether words that nobody addressed to the bot are for it. `logs look fine` only begins like a question. A
+    /// mistyped plan, vote or order is answered, because silence would look like acceptance.
+    public boolean isForUs(ParsedCommand parsed, String line) {
+        return switch (parsed) {
+            case ParsedCommand.NotUnderstood no ->
+                no.command() && grammar.begun(line).filter(Command::isQuestion).isEmpty();
+            case ParsedCommand.Inquiry inquiry ->
+                isMeant(parsed)
+                        && inquiry.member().stream()
+                                .allMatch(member -> Sentence.mention(lower(member.word()), known)
+                                        .isPresent());
+            case ParsedCommand other -> isMeant(other);
+        };
+    }
+
+    /// `diagnose please`, `logs on node2` and `help etcd is down` fit the grammar only by accident.
+    private boolean isMeant(ParsedCommand parsed) {
+        return switch (parsed) {
+            case ParsedCommand.NotUnderstood _ -> false;
+            case ParsedCommand.Inquiry(_, var cluster, var member) ->
+                isCluster(cluster)
+                        && member.map(Target::word).map(Colloquial::lower).stream()
+                                .allMatch(word -> isHost(word)
+                                        || !(Vocabulary.has(word)
+                                                || known.cluster(word).isPresent()));
+            case ParsedCommand.Question(var kind, var cluster, var word) ->
+                isCluster(cluster) && (word.isEmpty() || isArgument(kind, lower(word)));
+            case ParsedCommand.Wanted _,
+                    ParsedCommand.Recheck _,
+                    ParsedCommand.Approve _,
+                    ParsedCommand.Deny _,
+                    ParsedCommand.Withdraw _,
+                    ParsedCommand.Control _ -> true;
+        };
+    }
+
+    private boolean isArgument(ParsedCommand.Kind kind, String word) {
+        return kind == ParsedCommand.Kind.HELP
+                ? !grammar.complete(word).isEmpty() && !Vocabulary.term(word).equals(Optional.of(Vocabulary.FILLER))
+                : !Vocabulary.has(word) && !isHost(word) && known.cluster(word).isEmpty();
+    }
+
+    /// A word that means nothing else may be a cluster of another room, and gets that answer.
+    private boolean isCluster(Optional<ClusterName> named) {
+        return named.map(name -> lower(name.value())).stream()
+                .allMatch(word -> known.cluster(word).isPresent() || !(isHost(word) || Vocabulary.has(word)));
+    }
+
+    private boolean isHost(String word) {
+        return !known.hosts(word).isEmpty();
+    }
+
+    private static boolean isHelp(ParsedCommand parsed) {
+        return parsed instanceof ParsedCommand.Question question && question.kind() == ParsedCommand.Kind.HELP;
+    }
+
+    private static boolean isCry(String help) {
+        return help.contains("!") || lower(help).contains("please");
+    }
+
+    /// An error wins over the command that it came from.
+    private Optional<ParsedCommand> pasted(String text, Sentence sentence, Replies replies) {
+        var advice = new EtcdctlAdvice(replies).on(EtcdctlLine.in(text));
+        var failed = PastedTrouble.isIn(text) || (advice.isEmpty() && PastedTrouble.isBulk(text));
+        return failed
+                ? Optional.of(replies.diagnosis(sentence.member()))
+                : advice.map(reply -> Passwords.wereIn(text) ? withWarning(reply) : reply);
+    }
+
+    /// Any other answer to `please do not go on with this` would look as if the run had stopped.
+    private Optional<ParsedCommand> objection(Sentence sentence, Replies replies) {
+        return sentence.has("stop|halt|pause|cancel|abort|wait|undo|not"
+                                + " (?:do|continue|proceed|go|take|replace|remove|restart)")
+                        && !sentence.has("why|what")
+                        && known.hasOpenRun().getAsBoolean()
+                ? Optional.of(replies.advice(
+                        "These words stop no run and deny no plan.",
+                        "To stop a run before its next step, say `stop`. To see the open plans, say `status`.",
+                        "status"))
+                : Optional.empty();
+    }
+
+    private static ParsedCommand withWarning(ParsedCommand reply) {
+        return reply instanceof ParsedCommand.NotUnderstood no
+                ? no.adding("Your message has a password in it: delete the message.")
+                : reply;
+    }
+
+    /// A command but for a typo, a question mark or a `please`. A question is answered; anything else keeps the
+    /// grammar's suggestion.
+    private Optional<ParsedCommand> tidied(String text, ParsedCommand parsed) {
+        var plain = Words.of(text.replace('?', ' ')).line().transform(line -> List.of(line.split(" ", -1))).stream()
+                .filter(word -> !Vocabulary.term(lower(word)).equals(Optional.of(Vocabulary.FILLER)))
+                .collect(Collectors.joining(" "));
+        return grammar.corrected(plain)
+                .map(grammar::parse)
+                .filter(this::isMeant)
+                .flatMap(meant -> {
+                    if (meant instanceof ParsedCommand.Question || meant instanceof ParsedCommand.Inquiry) {
+                        return Optional.of(meant)
+                                .filter(_ -> !isHelp(meant)
+                                        || (!isCry(text) && !isHelp(parsed) && plain.length() + 1 >= text.length()));
+                    }
+                    return Optional.of(parsed)
+                            .filter(_ -> grammar.corrected(text)
+                                    .map(grammar::parse)
+                                    .filter(this::isMeant)
+                                    .isPresent());
+                });
+    }
+
+    private static String lower(String text) {
+        return text.toLowerCase(Locale.ROOT);
     }
 }

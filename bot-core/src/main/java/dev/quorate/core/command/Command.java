@@ -6,6 +6,10 @@ import dev.quorate.core.plan.Runbook;
 
 /// One entry of the grammar: its syntax, its help text and its meaning.
 record Command(Phrase phrase, String summary, Meaning meaning) {
+    static final String QUESTIONS = "Questions";
+    static final String PLANS = "Plans";
+    static final String DECISIONS = "Votes and orders";
+
     /// What the words stand for, before the slots are filled.
     sealed interface Meaning {}
 
@@ -38,9 +42,24 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
     /// Its heading in the help.
     String kind() {
         return switch (meaning) {
-            case Questions _, Inquires _ -> "Questions:";
-            case Asks _, Previews _ -> "Plans:";
-            case Orders _, Approves _, Denies _, Withdraws _, Rechecks _ -> "Votes and orders:";
+            case Questions _, Inquires _, Rechecks _ -> QUESTIONS;
+            case Asks _, Previews _ -> PLANS;
+            case Orders _, Approves _, Denies _, Withdraws _ -> DECISIONS;
         };
+    }
+
+    /// Whether it is a vote or an order.
+    boolean decides() {
+        return kind().equals(DECISIONS);
+    }
+
+    /// Whether it is a question about no particular plan.
+    boolean isQuestion() {
+        return meaning instanceof Questions || meaning instanceof Inquires;
+    }
+
+    boolean namesMember() {
+        return phrase.parts().stream()
+                .anyMatch(part -> part instanceof Phrase.Slot slot && slot.kind() == Phrase.Kind.MEMBER);
     }
 }

@@ -6,7 +6,6 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Digest;
 import dev.quorate.core.plan.Phrase;
-import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.Questions;
@@ -18,10 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The one grammar of every chat: built-in commands and those of the runbooks. Help, completion and
-/// suggestions are read
+/// The one grammar of every chat: built-in commands, questions and runbooks. Help, completion and suggestions are read
 /// from the same list, so what help shows is what is understood.
 public final class Grammar {
+    static final String FIRST_STEPS = "Say `diagnose` if something is wrong, or `help` for all commands.";
+    private static final String NOT_UNDERSTOOD = "I did not understand that.";
+    private static final String ALL_COMMANDS = "Say `help` for all commands.";
+
     private final List<Command> commands = new ArrayList<>();
 
     public Grammar(List<Runbook> runbooks) {
@@ -30,79 +32,44 @@ public final class Grammar {
         Questions.all()
                 .forEach(question -> commands.add(
                         new Command(question.phrase(), question.summary(), new Command.Inquires(question))));
-        commands.addAll(List.of(
-                Command.of(
-                        "preview COMMAND:COMMAND",
-                        "show the plan and every command of it, asking nobody",
-                        new Command.Previews()),
-                Command.of(
-                        "approve PLAN:PLAN", "say yes to a plan that somebody else asked for", new Command.Approves()),
-                Command.of("deny PLAN:PLAN because REASON:REASON", "say no to a plan", new Command.Denies()),
-                Command.of("withdraw PLAN:PLAN", "take back a plan that you asked for", new Command.Withdraws()),
-                Command.of(
-                        "recheck PLAN:PLAN",
-                        "whether a plan still matches the cluster; changes nothing",
-                        new Command.Rechecks()),
-                Command.of(
-                        "stop PLAN:PLAN?",
-                        "stop the run before its next step",
-                        new Command.Orders(ParsedCommand.Order.STOP)),
-                Command.of("resume PLAN:PLAN?", "go on after a stop", new Command.Orders(ParsedCommand.Order.RESUME)),
-                Command.of(
-                        "retry PLAN:PLAN?", "try the failed step again", new Command.Orders(ParsedCommand.Order.RETRY)),
-                Command.of(
-                        "abort PLAN:PLAN?",
-                        "give up and take back what can be taken back",
-                        new Command.Orders(ParsedCommand.Order.ABORT)),
-                Command.of(
-                        "status RUN:RUN?",
-                        "open plans and runs, or one of them",
-                        new Command.Questions(ParsedCommand.Kind.STATUS)),
-                Command.of(
-                        "brief RUN:RUN?",
-                        "what was seen and done, what is pending, and what to say next",
-                        new Command.Questions(ParsedCommand.Kind.BRIEF)),
-                Command.of(
-                        "check upgrade VERSION:VERSION",
-                        "whether an upgrade of etcd will work, or what to do first",
-                        new Command.Questions(ParsedCommand.Kind.UPGRADE)),
-                Command.of("clusters", "the clusters of this room", new Command.Questions(ParsedCommand.Kind.CLUSTERS)),
-                Command.of(
-                        "whoami", "the person you are known as here", new Command.Questions(ParsedCommand.Kind.WHOAMI)),
-                Command.of(
-                        "help COMMAND:COMMAND?",
-                        "this list, or one command",
-                        new Command.Questions(ParsedCommand.Kind.HELP))));
+        commands.addAll(BuiltIn.ALL);
     }
 
     /// Parses a line. Never throws, whatever the input.
     public ParsedCommand parse(String line) {
         var words = withOwnOn(Words.of(line));
-        if (words.words().isEmpty()) {
-            return strange(no("You said nothing that I know.", "Say `help` for what I understand."));
-        }
+        var named = begun(words);
         if (line.length() > Words.LONGEST) {
-            return new ParsedCommand.NotUnderstood(
-                    new Refusal(
-                            "I did nothing.",
-                            "That is longer than " + Words.LONGEST + " characters.",
-                            "Give a shorter reason."),
-                    commands.stream().anyMatch(command -> startsWith(words, command.head())));
+            return no("Your message is longer than " + Words.LONGEST + " characters.", "Give a shorter reason.")
+                    .asCommand(named.isPresent());
         }
-        var named = commands.stream()
+        if (named.isEmpty()) {
+            return nearMiss(words);
+        }
+        return words.fitsCharset() || hasBareReason(named.get(), words)
+                ? filled(named.get(), words)
+                : no(
+                        "Only letters, digits and . _ : - are allowed in a command. No word may start with `-`.",
+                        "Say `" + named.get().phrase().usage() + "`. Other text can follow after `because`.");
+    }
+
+    /// Returns the command that the line begins with.
+    Optional<Command> begun(String line) {
+        return begun(withOwnOn(Words.of(line)));
+    }
+
+    private Optional<Command> begun(Words words) {
+        return commands.stream()
                 .filter(command -> startsWith(words, command.head()))
                 .findFirst();
-        if (!words.fitsCharset()
-                && named.filter(command -> hasBareReason(command, words)).isEmpty()) {
-            return named.isEmpty()
-                    ? strange(no("I do not know these words.", suggestion(words.text())))
-                    : no(
-                            "Only letters, digits and . _ : - are allowed in a command, and no word may start with"
-                                    + " `-`.",
-                            "Type it plainly; a reason goes after `because` and may hold anything.");
-        }
-        return named.map(command -> filled(command, words))
-                .orElseGet(() -> isAlmostOrder(words) ? nearMiss(words) : strange(nearMiss(words)));
+    }
+
+    /// Returns the line without the typos in its command's leading words.
+    Optional<String> corrected(String line) {
+        var words = withOwnOn(Words.of(line));
+        return begun(words)
+                .or(() -> Suggestion.meant(words.words(), commands))
+                .map(command -> words.withHead(command.head()));
     }
 
     /// In `mount disk on X` the `on` belongs to the command, and X is no cluster.
@@ -122,52 +89,20 @@ public final class Grammar {
                 && words.words().subList(0, parts.size()).stream().allMatch(Address::isValid);
     }
 
-    /// Detects a mistyped order such as `stpo`. Without an answer, the user would wait in vain for the run to stop.
-    private boolean isAlmostOrder(Words words) {
-        var meant = closest(words.text());
-        return words.words().size() == 1
-                && commands.stream()
-                        .filter(command -> command.meaning() instanceof Command.Orders)
-                        .anyMatch(command ->
-                                meant.equals(Optional.of(command.phrase().usage())));
-    }
-
-    private static ParsedCommand strange(ParsedCommand.NotUnderstood near) {
-        return new ParsedCommand.NotUnderstood(near.refusal(), false);
-    }
-
     /// Returns the help text: one line for each command, or only for those that begin with `word`.
     public String help(String word) {
         var asked = word.toLowerCase(Locale.ROOT);
+        var isWhole = commands.stream().anyMatch(command -> command.head().equals(asked));
         var shown = commands.stream()
-                .filter(command -> asked.isEmpty() || command.head().startsWith(asked))
+                .filter(command ->
+                        isWhole ? command.head().equals(asked) : command.head().startsWith(asked))
                 .toList();
-        if (shown.isEmpty()) {
-            return "There is no command `" + asked + "`. " + suggestion(asked);
-        }
-        var width = shown.stream()
-                .mapToInt(command -> command.phrase().usage().length())
-                .max()
-                .orElse(0);
-        var lines = new ArrayList<String>();
-        for (var kind : List.of("Questions:", "Plans:", "Votes and orders:")) {
-            if (asked.isEmpty()) {
-                lines.add(kind);
-            }
-            shown.stream()
-                    .filter(command -> command.kind().equals(kind))
-                    .forEach(command -> lines.add(String.format(
-                            Locale.ROOT,
-                            "%-" + width + "s  %s",
-                            command.phrase().usage(),
-                            command.summary())));
-        }
-        if (asked.isEmpty() || shown.stream().anyMatch(command -> command.meaning() instanceof Command.Asks)) {
-            lines.add("X is an IP address, a host name, a member's name or its hex id.");
-            lines.add(
-                    "`on CLUSTER` says which cluster; `because REASON` says why. Case and extra blanks do not matter.");
-        }
-        return String.join("\n", lines);
+        return shown.isEmpty()
+                ? "There is no command `" + asked + "`. "
+                        + Suggestion.meant(List.of(asked.split(" ", -1)), commands)
+                                .map(Grammar::didYouMean)
+                                .orElse(ALL_COMMANDS)
+                : HelpText.of(shown, asked.isEmpty());
     }
 
     /// Returns the commands that begin with the typed text.
@@ -254,15 +189,15 @@ public final class Grammar {
     private ParsedCommand preview(Words rest) {
         if (rest.words().isEmpty()) {
             return no(
-                    "There is nothing to preview.",
-                    "Say `preview` and the command, as in `preview "
+                    "Which plan? There is nothing to preview.",
+                    "Put its command after `preview`, as in `preview "
                             + commands.getFirst().phrase().usage() + "`.");
         }
         var inner = commands.stream()
                 .filter(command -> command.meaning() instanceof Command.Asks && startsWith(rest, command.head()))
                 .findFirst();
         if (inner.isEmpty()) {
-            return no("Only commands that ask for a plan can be previewed.", suggestion(rest.text()));
+            return no("Only commands that ask for a plan can be previewed.", ALL_COMMANDS);
         }
         return switch (filled(inner.get(), rest)) {
             case ParsedCommand.Wanted wanted ->
@@ -329,9 +264,8 @@ public final class Grammar {
         rest.cluster().ifPresent(cluster -> words.add("on " + cluster));
         words.add("because");
         words.addAll(more.subList(named, more.size()));
-        return no(
-                "A reason goes after `because`.",
-                "Say `" + String.join(" ", words).replace('`', '\'') + "`.");
+        var whole = String.join(" ", words).replace('`', '\'');
+        return ParsedCommand.NotUnderstood.of("A reason goes after `because`.", "Say `" + whole + "`.", List.of(whole));
     }
 
     private static Ask.Argument argument(Phrase.Kind kind, String word) {
@@ -358,8 +292,8 @@ public final class Grammar {
         return hex && plan.length() >= Digest.SHORTEST
                 ? made.apply(plan)
                 : no(
-                        "`" + plan + "` is not the beginning of a plan's digest.",
-                        "Use at least " + Digest.SHORTEST + " of the hex characters on the card.");
+                        "`" + plan + "` is not the id of a plan. `" + command.head() + "` is only for my plans.",
+                        "Copy at least " + Digest.SHORTEST + " characters of the id from the card.");
     }
 
     private static Optional<ClusterName> cluster(Words words) {
@@ -374,29 +308,37 @@ public final class Grammar {
 
     private ParsedCommand tooMany(Command command) {
         return no(
-                "There is more after `" + command.head() + "` than belongs there.",
+                "There is more after `" + command.head() + "` than I understand.",
                 "Say `" + command.phrase().usage() + "`.");
     }
 
+    /// Suggests the whole command that a typo stands for. It quotes no other text, which may hold a secret.
+    /// A mistyped order counts as a command: nobody is to wait in vain for the run to stop.
     private ParsedCommand.NotUnderstood nearMiss(Words words) {
-        return no("I do not know `" + words.text() + "`.", suggestion(words.text()));
+        var meant = Suggestion.meant(words.words(), commands);
+        if (meant.isEmpty()) {
+            return no(NOT_UNDERSTOOD, FIRST_STEPS).asCommand(false);
+        }
+        var command = meant.get();
+        var whole = words.withHead(command.head());
+        var isOrder =
+                command.meaning() instanceof Command.Orders && words.words().size() == 1 && words.fitsCharset();
+        if (begun(whole).isPresent() && !(parse(whole) instanceof ParsedCommand.NotUnderstood)) {
+            var guess = "Did you mean `" + whole.replace('`', '\'') + "`?";
+            return ParsedCommand.NotUnderstood.of(NOT_UNDERSTOOD, guess, List.of(whole))
+                    .asCommand(isOrder);
+        }
+        return no(
+                        NOT_UNDERSTOOD,
+                        words.words().size() <= command.phrase().parts().size() ? didYouMean(command) : ALL_COMMANDS)
+                .asCommand(false);
     }
 
-    private Optional<String> closest(String text) {
-        return Suggestion.closest(text, commands.stream().map(Command::phrase).toList());
-    }
-
-    /// Suggests the nearest command, but never guesses a disaster plan from a different verb.
-    private String suggestion(String text) {
-        return closest(text)
-                .filter(usage -> !usage.contains(" cluster from ")
-                        || text.contains(" cl")
-                        || Suggestion.isTypo(text.split(" ", 2)[0], usage.split(" ", 2)[0]))
-                .map(usage -> "Did you mean `" + usage + "`?")
-                .orElse("Say `help` for what I understand.");
+    private static String didYouMean(Command command) {
+        return "Did you mean `" + command.phrase().usage() + "`?";
     }
 
     private static ParsedCommand.NotUnderstood no(String why, String instead) {
-        return new ParsedCommand.NotUnderstood(new Refusal("I did nothing.", why, instead), true);
+        return ParsedCommand.NotUnderstood.of(why, instead, List.of());
     }
 }

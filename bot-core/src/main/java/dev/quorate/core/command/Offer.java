@@ -24,6 +24,16 @@ public final class Offer {
         return command.head();
     }
 
+    /// Returns the command as help prints it: `replace member X`.
+    public String usage() {
+        return command.phrase().usage();
+    }
+
+    /// Returns its heading in the help.
+    public String kind() {
+        return command.kind();
+    }
+
     public String summary() {
         return command.summary();
     }
@@ -111,8 +121,8 @@ public final class Offer {
 
     private static boolean isAboutClusters(ParsedCommand.Kind kind) {
         return switch (kind) {
-            case STATUS, BRIEF, UPGRADE -> true;
-            case HELP, WHOAMI, CLUSTERS -> false;
+            case STATUS, BRIEF, HISTORY, UPGRADE -> true;
+            case HELP, APPROVERS, WHOAMI, CLUSTERS -> false;
         };
     }
 }

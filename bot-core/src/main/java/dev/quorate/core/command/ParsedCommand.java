@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,6 +20,8 @@ public sealed interface ParsedCommand {
 
         STATUS,
         BRIEF,
+        HISTORY,
+        APPROVERS,
         WHOAMI,
         CLUSTERS,
         UPGRADE
@@ -61,6 +64,26 @@ public sealed interface ParsedCommand {
         ABORT
     }
 
-    /// The text was not understood. `command` is true if it begins like a command.
-    record NotUnderstood(Refusal refusal, boolean command) implements ParsedCommand {}
+    /// The text is no command, and nothing is done.
+    ///
+    /// - `command`: whether it begins like a command
+    /// - `buttons`: for the commands that the refusal advises
+    record NotUnderstood(Refusal refusal, boolean command, List<CommandButton> buttons) implements ParsedCommand {
+        public NotUnderstood {
+            buttons = List.copyOf(buttons);
+        }
+
+        static NotUnderstood of(String why, String instead, List<String> commands) {
+            return new NotUnderstood(new Refusal("I did nothing.", why, instead), true, CommandButton.each(commands));
+        }
+
+        NotUnderstood asCommand(boolean isCommand) {
+            return new NotUnderstood(refusal, isCommand, buttons);
+        }
+
+        NotUnderstood adding(String sentence) {
+            return new NotUnderstood(
+                    new Refusal(refusal.what(), refusal.why() + " " + sentence, refusal.instead()), command, buttons);
+        }
+    }
 }

@@ -1,39 +1,36 @@
 package dev.quorate.core.command;
 
-import dev.quorate.core.plan.Phrase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// The command that somebody probably meant.
 public final class Suggestion {
     private Suggestion() {}
 
-    /// The nearest of these words, if one is near.
+    /// The nearest of these words, if one is near: at most a third of its letters have to change.
     public static Optional<String> among(String typed, List<String> words) {
-        return closest(
-                typed.toLowerCase(Locale.ROOT), words.stream().map(Phrase::of).toList());
+        var plain = typed.toLowerCase(Locale.ROOT);
+        return words.stream()
+                .min(Comparator.comparingInt(word -> edits(plain, word)))
+                .filter(word -> edits(plain, word) <= Math.max(1, word.length() / 3));
     }
 
-    /// The usage of the nearest command, if one is near: at most a third of its letters have to change.
-    static Optional<String> closest(String typed, List<Phrase> phrases) {
-        return phrases.stream()
-                .min(Comparator.comparingInt(phrase -> distance(typed, phrase)))
-                .filter(phrase ->
-                        distance(typed, phrase) <= Math.max(1, phrase.head().length() / 3))
-                .map(Phrase::usage);
+    /// Finds the one command whose leading words are these, but for a typo in each. Every word must fit, so that
+    /// `move leader` is never taken for `move member`.
+    static Optional<Command> meant(List<String> typed, List<Command> commands) {
+        var near =
+                commands.stream().filter(command -> fits(typed, command.head())).toList();
+        return near.stream().findFirst().filter(_ -> near.size() == 1);
     }
 
-    /// Compares the command's leading words with as many typed words, or only the first word if that is closer.
-    private static int distance(String typed, Phrase phrase) {
-        var head = phrase.head();
-        var words = typed.split(" ", -1);
-        var count = Math.min(words.length, head.split(" ", -1).length);
-        var start = String.join(" ", List.of(words).subList(0, count));
-        var whole = edits(start, head);
-        var first = head.split(" ", -1)[0];
-        return first.equals(head) ? whole : Math.min(whole, edits(words[0], first) + 1);
+    private static boolean fits(List<String> typed, String head) {
+        var words = head.split(" ", -1);
+        return typed.size() >= words.length
+                && IntStream.range(0, words.length)
+                        .allMatch(at -> isTypo(typed.get(at).toLowerCase(Locale.ROOT), words[at]));
     }
 
     /// Returns the edit distance. An insertion, a deletion, a substitution and a swap of neighbors each count one; a
@@ -65,6 +62,6 @@ public final class Suggestion {
     }
 
     static boolean isTypo(String typed, String word) {
-        return edits(typed, word) <= 1;
+        return Math.abs(typed.length() - word.length()) <= 1 && edits(typed, word) <= 1;
     }
 }

@@ -74,6 +74,17 @@ record Words(List<String> words, Optional<String> cluster, Optional<String> reas
         return new Words(words.subList(first, words.size()), cluster, reason);
     }
 
+    /// Returns the words as a line again, without the reason.
+    String line() {
+        return String.join(" ", words) + cluster.map(" on "::concat).orElse("");
+    }
+
+    /// Returns the whole line with other leading words.
+    String withHead(String head) {
+        var rest = without(head.split(" ", -1).length).line().strip();
+        return (head + " " + rest).strip() + reason.map(" because "::concat).orElse("");
+    }
+
     String text() {
         return String.join(" ", words).toLowerCase(Locale.ROOT);
     }

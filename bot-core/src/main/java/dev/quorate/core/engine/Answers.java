@@ -1,11 +1,14 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.Repairs;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.notice.ApproversText;
 import dev.quorate.core.notice.BriefText;
 import dev.quorate.core.notice.EventNotices;
+import dev.quorate.core.notice.HistoryText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.UpgradeText;
 import dev.quorate.core.observe.Observer;
@@ -19,6 +22,7 @@ import dev.quorate.core.upgrade.Release;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
@@ -30,15 +34,16 @@ final class Answers {
     private final Ledger ledger;
     private final Notifier notifier;
     private final People people;
+    private final Policy policy;
     private final Clock clock;
 
-    Answers(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, People people, Clock clock) {
-
+    Answers(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, People people, Policy policy, Clock clock) {
         this.grammar = grammar;
         this.rooms = rooms;
         this.ledger = ledger;
         this.notifier = notifier;
         this.people = people;
+        this.policy = policy;
         this.clock = clock;
     }
 
@@ -49,6 +54,15 @@ final class Answers {
             case CLUSTERS -> say(incoming, clusters(incoming), List.of());
             case STATUS, BRIEF -> open(incoming, question);
 
+            case HISTORY -> history(incoming, question);
+            case APPROVERS ->
+                whisper(
+                        incoming,
+                        ApproversText.of(
+                                policy,
+                                people.whois(incoming.account()).isPresent()
+                                        ? Optional.of(people.all())
+                                        : Optional.empty()));
             case UPGRADE -> upgrade(incoming, question);
         }
     }
@@ -72,12 +86,30 @@ final class Answers {
         var word = question.word();
         var runs = of(here, word.isEmpty() ? ledger.open() : named(word));
         if (runs.isEmpty() && !word.isEmpty()) {
-            say(incoming, "No run or plan `" + word + "` is known here.", List.of());
+            say(
+                    incoming,
+                    "I know no plan or run `" + word + "` in this room. `history` lists the last ones.",
+                    List.of());
         } else if (question.kind() == ParsedCommand.Kind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
             say(incoming, status(runs) + (word.isEmpty() ? remarks(here) : ""), times);
         } else {
             brief(incoming, runs);
+        }
+    }
+
+    private void history(Incoming incoming, ParsedCommand.Question question) {
+        switch (rooms.find(incoming, question.cluster())) {
+            case Rooms.No(var refusal) ->
+                notifier.offer(incoming.place(), new Notice.Refused(refusal), rooms.onEach(incoming, "history"));
+            case Rooms.One(var queue) -> {
+                var all = ledger.journal().runs(queue.name());
+                var newest = all.stream()
+                        .limit(HistoryText.MOST)
+                        .map(ledger::progress)
+                        .toList();
+                say(incoming, HistoryText.of(queue.name(), newest, all.size()), List.of());
+            }
         }
     }
 
@@ -102,8 +134,8 @@ final class Answers {
 
     private static Refusal noVersion(String word) {
         return new Refusal(
-                "I looked at nothing.",
-                "`" + word + "` is no version of etcd.",
+                "I checked nothing.",
+                "`" + word + "` is not a version of etcd.",
                 "Say `check upgrade 3.6`, for example.");
     }
 
@@ -115,14 +147,15 @@ final class Answers {
 
     private static String groups(Person person) {
         return person.groups().isEmpty()
-                ? ", in no group: may ask, may not approve"
+                ? ", in no group. You can ask for plans, but not approve them."
                 : ", of " + person.groups().stream().sorted().collect(Collectors.joining(", "));
     }
 
     private String clusters(Incoming incoming) {
         var here = rooms.in(incoming);
         return here.isEmpty()
-                ? "No cluster is bound to " + incoming.place().room() + "."
+                ? "No cluster is bound to this room. Add `" + incoming.place().room()
+                        + "` to a cluster's `rooms`, or go to its room."
                 : here.stream()
                         .map(queue -> queue.name() + ": "
                                 + queue.cluster().inventory().endpoints().stream()
@@ -140,7 +173,10 @@ final class Answers {
     /// Returns what `status` says besides the runs.
     private String remarks(List<RunQueue> here) throws InterruptedException {
         var left = repairLeftovers(here);
-        return (left.isEmpty() ? "" : "\nLeft on hosts, to be removed:\n" + String.join("\n", left))
+        return (left.isEmpty()
+                        ? ""
+                        : "\nA repair has left these on the hosts. `diagnose` says how to remove them.\n"
+                                + String.join("\n", left))
                 + shortage(here)
                 + notifier.troubles().stream().map("\n"::concat).collect(Collectors.joining());
     }
@@ -168,7 +204,7 @@ final class Answers {
     /// Summarizes this room's open runs, or the named run, for somebody who joins late.
     private void brief(Incoming incoming, List<Progress> runs) {
         var texts = new StringJoiner("\n\n")
-                .setEmptyValue("Nothing is open in this room. `health` says how the cluster is.");
+                .setEmptyValue("Nothing is open in this room. Say `diagnose` to see how the cluster is.");
         var times = new ArrayList<Instant>();
         for (var run : runs) {
             var entries = ledger.journal().entries(run.run());

@@ -78,14 +78,18 @@ final class Completion {
     }
 
     private static Candidate candidate(Member member, List<Member> all) {
-        var alone = all.stream()
-                        .filter(other -> other.where().equals(member.where()))
-                        .count()
-                == 1;
         var name = member.started() ? member.name() + ", " : "not started, ";
         return new Candidate(
-                alone ? member.where() : member.id().hex(),
-                member.where() + " (" + name + member.id().hex() + ")");
+                word(member, all), member.where() + " (" + name + member.id().hex() + ")");
+    }
+
+    static String word(Member member, List<Member> all) {
+        return all.stream()
+                                .filter(other -> other.where().equals(member.where()))
+                                .count()
+                        == 1
+                ? member.where()
+                : member.id().hex();
     }
 
     /// Lists hosts without a member first, because a user who is entering an address usually wants a new host.

@@ -73,10 +73,11 @@ final class Dispatch {
     /// Throws a JournalException if the record fails. It is then unknown how much was done.
     void answer(Incoming incoming) throws InterruptedException {
         try {
-            var parsed = guide.askedAgain(incoming).orElseGet(() -> guide.inNamedCluster(incoming, parse(incoming)));
-            if (filter.isForOthers(incoming, parsed) && !guide.wouldHalt(incoming)) {
+            var meant = guide.meaning(incoming);
+            if (meant.isEmpty()) {
                 return;
             }
+            var parsed = meant.get();
             var objection = filter.objection(incoming, parsed).or(() -> refusalFor(incoming, parsed));
             if (objection.isPresent()) {
                 notifier.tell(incoming.place(), objection.get());
@@ -122,9 +123,8 @@ final class Dispatch {
         switch (parsed) {
             case ParsedCommand.NotUnderstood strange -> guide.answer(incoming, strange);
             case ParsedCommand.Question(var kind, _, var word)
-            when kind == ParsedCommand.Kind.HELP
-                    && word.matches("(?i)|me|us|please")
-                    && incoming.manner() != Incoming.Manner.PRIVATE -> guide.help(incoming);
+            when kind == ParsedCommand.Kind.HELP && word.isEmpty() && incoming.manner() != Incoming.Manner.PRIVATE ->
+                guide.help(incoming);
             case ParsedCommand.Question question -> answers.answer(incoming, question);
             case ParsedCommand.Inquiry inquiry -> inquiries.answer(incoming, inquiry);
             case ParsedCommand.Wanted wanted -> asks.ask(incoming, wanted);

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Candidate;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.Passwords;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
@@ -80,11 +81,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
         people = parts.people();
         var asks = new Asks(parts, rooms, doubles, ledger, notifier, endpointChooser);
         dispatch = new Dispatch(
-                new Guide(grammar, rooms, ledger, notifier, asks),
+                new Guide(grammar, rooms, ledger, notifier),
                 notifier,
                 new MessageFilter(rooms, parts.people()),
                 approverCheck,
-                new Answers(grammar, rooms, ledger, notifier, parts.people(), clock),
+                new Answers(grammar, rooms, ledger, notifier, parts.people(), parts.policy(), clock),
                 new Inquiries(parts, rooms, ledger, notifier),
                 asks,
                 new Rechecks(rooms, ledger, notifier, clock),
@@ -156,7 +157,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
     }
 
     @Override
-    public void handle(Incoming incoming) {
+    public void handle(Incoming typed) {
+        var incoming = typed.withText(Passwords.hidden(typed.text()));
         switch (throttle.admit(incoming, notifier.isLive(incoming.place()))) {
             case Throttle.No(var word) -> word.ifPresent(refusal -> slowDown(incoming, refusal));
             case Throttle.Yes _ when deliveries.isNew(incoming) -> threads.execute(() -> answer(incoming));

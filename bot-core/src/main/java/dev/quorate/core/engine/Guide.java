@@ -1,41 +1,54 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.command.Colloquial;
+import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.Known;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.command.RunWish;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
-import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Suggests the commands that currently apply to users who do not know them. It starts nothing.
-record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, Asks asks) {
-    private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
+/// Finds out what a message means, and advises people who do not know the commands. It starts nothing.
+record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
     private static final int FEW = 3;
 
-    /// Parses a message. One that is only overheard must use the exact grammar, not an informal phrase.
+    /// Parses a message. One that is only overheard must use the exact grammar.
     static ParsedCommand understood(Grammar grammar, Incoming incoming) {
-        var text = Escaped.line(incoming.text().replaceAll("[\\r\\n\\u00a0]+", " "));
-        var parsed = grammar.parse(text);
-        return parsed instanceof ParsedCommand.NotUnderstood && incoming.manner() != Incoming.Manner.OVERHEARD
-                ? grammar.parse(Colloquial.command(text))
-                : parsed;
+        var line = line(incoming);
+        return incoming.manner() == Incoming.Manner.OVERHEARD ? grammar.parse(line) : Colloquial.command(grammar, line);
+    }
+
+    private static String line(Incoming incoming) {
+        return Escaped.line(incoming.text().replaceAll("[\\r\\n\\u00a0]+", " "));
+    }
+
+    /// Returns what the message asks of the bot, or empty if it is talk among people.
+    Optional<ParsedCommand> meaning(Incoming incoming) {
+        var parsed = askedAgain(incoming).orElseGet(() -> understood(grammar, incoming));
+        var colloquial = new Colloquial(grammar, known(incoming));
+        if (incoming.manner() == Incoming.Manner.OVERHEARD) {
+            return Optional.of(parsed).filter(_ -> colloquial.isForUs(parsed, line(incoming)) || wouldHalt(incoming));
+        }
+        return Optional.of(colloquial.meaning(parsed, incoming.text()));
     }
 
     /// `ask again PLAN` repeats that plan's ask, with the sender as the new asker.
-    Optional<ParsedCommand> askedAgain(Incoming incoming) {
-        return Colloquial.Intent.AGAIN
+    private Optional<ParsedCommand> askedAgain(Incoming incoming) {
+        return RunWish.AGAIN
                 .in(incoming.text())
                 .flatMap(digest -> ledger.recorded(digest, rooms.clusters(incoming)))
                 .map(run -> run.request().plan().ask())
@@ -43,78 +56,83 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, Ask
                         ask.runbook(), Optional.of(ask.cluster()), ask.slots(), ask.reason(), false));
     }
 
-    /// `is prod ok?` asks about the cluster that it names.
-    ParsedCommand inNamedCluster(Incoming incoming, ParsedCommand parsed) {
+    private Known known(Incoming incoming) {
+        return new Known(
+                rooms.clusters(incoming),
+                rooms.in(incoming).stream().flatMap(Guide::hosts).toList(),
+                () -> open(incoming).findAny().isPresent());
+    }
 
-        var words = Stream.of(incoming.text().split("[\\s,?!]+")).toList();
-        var named = rooms.clusters(incoming).stream()
-                .filter(name -> words.stream().skip(1).anyMatch(name.value()::equalsIgnoreCase))
-                .toList();
-        var cluster = named.stream().findFirst().filter(_ -> named.size() == 1);
-        if (parsed instanceof ParsedCommand.Inquiry(var question, var given, var member) && given.isEmpty()) {
-            var isCluster = member.map(Target::word)
-                    .flatMap(word -> cluster.filter(name -> name.value().equalsIgnoreCase(word)));
-            return new ParsedCommand.Inquiry(question, cluster, member.filter(_ -> isCluster.isEmpty()));
-        }
-        return parsed instanceof ParsedCommand.Question(var kind, var given, var word) && given.isEmpty()
-                ? new ParsedCommand.Question(kind, cluster, word)
-                : parsed;
+    /// The members of the latest look, then the configured hosts that had none.
+    private static Stream<Known.Host> hosts(RunQueue queue) {
+        var members = queue.lastMembers();
+        var others = queue.cluster().inventory().hosts().stream()
+                .filter(host -> members.stream().noneMatch(member -> member.isAt(host)))
+                .map(host -> Known.Host.of(queue.name(), host.value(), host.value()));
+        return Stream.concat(
+                members.stream()
+                        .sorted(Comparator.comparing(Member::where))
+                        .map(member -> Known.Host.of(
+                                queue.name(),
+                                Completion.word(member, members),
+                                member.where(),
+                                member.name(),
+                                member.id().hex())),
+                others);
     }
 
     /// Whether these words may be meant to stop a run. Silence would look like acceptance, also if they are overheard.
-    boolean wouldHalt(Incoming incoming) {
-        return Stream.of(Colloquial.Intent.HALT, Colloquial.Intent.TAKE_BACK)
-                        .anyMatch(intent -> intent.in(incoming.text()).isPresent())
+    private boolean wouldHalt(Incoming incoming) {
+        return Stream.of(RunWish.HALT, RunWish.TAKE_BACK)
+                        .anyMatch(wish -> wish.in(incoming.text()).isPresent())
                 && open(incoming).anyMatch(run -> run.state() == RunState.RUNNING);
     }
 
     void help(Incoming incoming) {
-        var few = fitting(incoming);
-        notifier.offer(
-                incoming.place(),
-                new Notice.Answered("Now: " + String.join(", ", few) + "\n" + grammar.help(""), Notice.Audience.ASKER),
-                few);
+        var text =
+                "If something is wrong, say `diagnose`. You can also paste an alert, an error or an etcdctl command.\n"
+                        + grammar.help("");
+        notifier.offer(incoming.place(), new Notice.Answered(text, Notice.Audience.ASKER), fitting(incoming));
     }
 
-    void answer(Incoming incoming, ParsedCommand.NotUnderstood parsed) throws InterruptedException {
-        var refusal = parsed.refusal();
-        for (var intent : Colloquial.Intent.values()) {
-            var about = intent.in(incoming.text());
-            if (about.isPresent()) {
-                refusal = notifier.refusalFor(incoming.place()).isPresent()
-                        ? refusal
-                        : adviceFor(incoming, intent, about.get());
-            }
+    void answer(Incoming incoming, ParsedCommand.NotUnderstood parsed) {
+        // Advice names members and plans, which a room that cannot be trusted must not learn.
+        var doubt = notifier.refusalFor(incoming.place());
+        if (doubt.isPresent()) {
+            notifier.tell(incoming.place(), new Notice.Refused(doubt.get(), Notice.Audience.ASKER));
+            return;
         }
-        var named = QUOTED.matcher(refusal.instead())
-                .results()
-                .map(found -> found.group(1))
-                .filter(command -> !command.equals("help")
-                        && Colloquial.mayBeButton(command)
-                        && !(grammar.parse(command) instanceof ParsedCommand.NotUnderstood))
-                .distinct()
-                .limit(FEW)
-                .toList();
+        var advice = RunWish.of(incoming.text())
+                .map(wish -> adviceFor(incoming, wish, wish.in(incoming.text()).orElseThrow()));
         notifier.offer(
                 incoming.place(),
-                new Notice.Refused(refusal, Notice.Audience.ASKER),
-                named.isEmpty() && !parsed.command() ? fitting(incoming) : named);
+                new Notice.Refused(advice.orElse(parsed.refusal()), Notice.Audience.ASKER),
+                parsed.buttons().isEmpty() && !parsed.command() ? fitting(incoming) : parsed.buttons());
     }
 
-    private Refusal adviceFor(Incoming incoming, Colloquial.Intent intent, String about) throws InterruptedException {
-        return switch (intent) {
-            case FIX -> fix(incoming, about);
-            case RESTART ->
-                no("I restart one member at a time.", "Say `restart member X`; `health` shows who is down.");
+    private Refusal adviceFor(Incoming incoming, RunWish wish, String plan) {
+        return switch (wish) {
             case YES ->
                 each(
-                        open(incoming, about).filter(run -> run.state() == RunState.WAITING),
-                        "An approval names the plan that you have read.",
-                        run -> approving(incoming, run));
-            case TAKE_BACK -> each(open(incoming, about), "Say what is to end.", run -> ending(incoming, run));
-            case HALT -> each(open(incoming, about), "That word stops nothing.", Guide::halting);
-            case GO_ON -> each(open(incoming, about), "That word starts nothing.", run -> continuing(incoming, run));
-            case AGAIN -> no("No plan in this room has that digest.", "Ask `status`.");
+                        open(incoming, plan).filter(run -> run.state() == RunState.WAITING),
+                        "An approval must name its plan.",
+                        run -> approving(incoming, run),
+                        "No plan waits for approval here.");
+            case TAKE_BACK ->
+                each(
+                        open(incoming, plan),
+                        "Which plan?",
+                        run -> ending(incoming, run),
+                        "No plan is open here. I cannot undo a run that has ended.");
+            case HALT ->
+                each(open(incoming, plan), "Only `stop` stops a run.", Guide::halting, "No run is under way here.");
+            case GO_ON ->
+                each(
+                        open(incoming, plan),
+                        "To continue, name the plan.",
+                        run -> continuing(incoming, run),
+                        "No plan is open here.");
+            case AGAIN -> no("No plan in this room has that id.", "Say `history` to see the last plans.");
         };
     }
 
@@ -145,8 +163,8 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, Ask
             return "Plan " + plan + " has not begun. It does nothing until it is approved.";
         }
         return run.choices().isEmpty()
-                ? say("stop " + plan, run) + " It stops before its next step, and undoes nothing."
-                : "Plan " + plan + " has halted already. It does nothing until somebody says so.";
+                ? "It stops before the next step, and undoes nothing. " + say("stop " + plan, run)
+                : "Plan " + plan + " has halted already. It stays halted until somebody gives an order.";
     }
 
     private static String continuing(Incoming incoming, Progress run) {
@@ -171,32 +189,19 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, Ask
     }
 
     private static String say(String command, Progress run) {
-        return "Say `" + command + "` for " + run.request().plan().title() + ", asked by "
-                + run.request().asker() + ".";
+        return "For " + run.request().asker() + "'s plan \""
+                + run.request().plan().title() + "\", say `" + command + "`.";
     }
 
-    /// Tries planning a replacement. That is refused if there is a milder fix, and the refusal names the fix.
-    private Refusal fix(Incoming incoming, String member) throws InterruptedException {
-        var command = "replace member " + member;
-        if (member.matches("it|etcd|cluster")
-                || !(grammar.parse("preview " + command) instanceof ParsedCommand.Wanted wanted)) {
-            return no("That depends on what is wrong.", "Ask `health`: it names the cure.");
-        }
-        return switch (rooms.find(incoming, wanted.cluster())) {
-            case Rooms.No(var refusal) -> refusal;
-            case Rooms.One(var queue) ->
-                asks.plan(wanted, "nobody", queue) instanceof Refusal milder
-                        ? milder
-                        : no("I see no milder cure for " + member + " than a new member.", "Say `" + command + "`.");
-        };
-    }
-
-    private static Refusal each(Stream<Progress> runs, String why, Function<Progress, String> line) {
+    private static Refusal each(Stream<Progress> runs, String why, Function<Progress, String> line, String none) {
         var lines = runs.map(line).collect(Collectors.joining("\n"));
-        return lines.isEmpty() ? no("No plan waits for that here.", "Ask `health` or `status`.") : no(why, lines);
+        return lines.isEmpty()
+                ? no(none, "Say `diagnose` to see how the cluster is, or `history` for the last plans.")
+                : no(why, lines);
     }
 
-    private List<String> fitting(Incoming incoming) {
+    /// The few questions that help most at this moment.
+    private List<CommandButton> fitting(Incoming incoming) {
         var clusters = rooms.clusters(incoming);
         var ofRuns = open(incoming)
                 .limit(1)
@@ -205,12 +210,12 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, Ask
                         (run.state() == RunState.WAITING ? "recheck " : "status ")
                                 + run.digest().brief()));
         var questions = clusters.size() > 1
-                ? clusters.stream().map(name -> "health on " + name)
-                : Stream.of("health", "members");
-        return Stream.of(ofRuns, questions, Stream.of("status"))
+                ? clusters.stream().map(name -> "diagnose on " + name)
+                : Stream.of("diagnose", "health");
+        return CommandButton.each(Stream.of(ofRuns, questions, Stream.of("status"))
                 .flatMap(commands -> commands)
                 .limit(FEW)
-                .toList();
+                .toList());
     }
 
     private Stream<Progress> open(Incoming incoming) {

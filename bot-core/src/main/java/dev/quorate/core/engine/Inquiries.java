@@ -1,19 +1,21 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
 import java.util.List;
 import java.util.stream.Stream;
 /// Answers the questions about a cluster: one look, then the report. They work while a run is under way.
 
 final class Inquiries {
-    private static final int MOST_BUTTONS = 5;
 
     private final Parts parts;
     private final Rooms rooms;
@@ -37,6 +39,19 @@ final class Inquiries {
     }
 
     void answer(Incoming incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {
+        if (inquiry.question().isConfidential()
+                && parts.people().whois(incoming.account()).isEmpty()) {
+            var unknown = UnknownAccounts.refusal(incoming.account());
+            notifier.tell(
+                    incoming.place(),
+                    new Notice.Refused(
+                            new Refusal(
+                                    "I showed nothing.",
+                                    "Logs go only to people who are listed in my configuration.",
+                                    unknown.instead()),
+                            Notice.Audience.ASKER));
+            return;
+        }
         switch (rooms.find(incoming, inquiry.cluster())) {
             case Rooms.No(var refusal) ->
                 notifier.offer(incoming.place(), new Notice.Refused(refusal), onEach(incoming, inquiry));
@@ -47,14 +62,15 @@ final class Inquiries {
     private void answer(Incoming incoming, ParsedCommand.Inquiry inquiry, Watched cluster) throws InterruptedException {
         var question = inquiry.question();
         var seen = checkups.at(cluster, question.details());
-        tell(incoming, question.answer(inquiry.member(), seen), seen);
+        tell(incoming, question, question.answer(inquiry.member(), seen), seen);
         if (question.samplesTwice()) {
             var later = checkups.again(cluster, seen);
-            question.followUp(inquiry.member(), seen, later).ifPresent(report -> tell(incoming, report, later));
+            question.followUp(inquiry.member(), seen, later)
+                    .ifPresent(report -> tell(incoming, question, report, later));
         }
     }
 
-    private void tell(Incoming incoming, Report report, ClusterState seen) {
+    private void tell(Incoming incoming, Question question, Report report, ClusterState seen) {
         var allowed = parts.people().whois(incoming.account()).isPresent() ? report : report.withoutLogs();
         var buttons = rooms.clusters(incoming).size() > 1
                 ? allowed.buttons().stream()
@@ -66,16 +82,22 @@ final class Inquiries {
                 report.findings().stream()
                         .flatMap(finding -> finding.evidence().stream())
                         .map(Clue::at));
-        notifier.tell(incoming.place(), new Notice.Reported(allowed.offering(buttons)), times.toList());
+        var offered = allowed.offering(buttons);
+        notifier.tell(
+                incoming.place(),
+                question.isConfidential() ? forAsker(incoming, offered) : new Notice.Reported(offered),
+                times.toList());
     }
 
-    /// The same question for each cluster of the room, as far as a row of buttons goes.
-    private List<String> onEach(Incoming incoming, ParsedCommand.Inquiry inquiry) {
+    /// No chat shows a file to only one person of a room.
+    private Notice forAsker(Incoming incoming, Report report) {
+        var takesFile = incoming.manner() == Incoming.Manner.PRIVATE || notifier.isLive(incoming.place());
+        return new Notice.Reported("", takesFile ? report : report.withoutFile(), Notice.Audience.ASKER);
+    }
+
+    private List<CommandButton> onEach(Incoming incoming, ParsedCommand.Inquiry inquiry) {
         var words = inquiry.question().phrase().head()
                 + inquiry.member().map(member -> " " + member).orElse("");
-        return rooms.clusters(incoming).stream()
-                .limit(MOST_BUTTONS)
-                .map(name -> words + " on " + name)
-                .toList();
+        return rooms.onEach(incoming, words);
     }
 }

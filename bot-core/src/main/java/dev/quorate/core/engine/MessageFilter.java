@@ -8,8 +8,7 @@ import dev.quorate.core.port.People;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Decides whether to answer a message, based on how it was sent. The bot does not interrupt people who talk to each
-/// other, and nothing is decided where others cannot see it.
+/// Decides whether to answer a message, based on how it was sent. Nothing is decided where others cannot see it.
 final class MessageFilter {
     private final Rooms rooms;
     private final People people;
@@ -17,14 +16,6 @@ final class MessageFilter {
     MessageFilter(Rooms rooms, People people) {
         this.rooms = rooms;
         this.people = people;
-    }
-
-    /// Checks whether the message was meant for other people. Text that begins like a command is treated as one and
-    /// gets a refusal: silence after a mistyped `stop` would look like acceptance.
-    boolean isForOthers(Incoming incoming, ParsedCommand parsed) {
-        return incoming.manner() == Incoming.Manner.OVERHEARD
-                && parsed instanceof ParsedCommand.NotUnderstood(_, var command)
-                && !command;
     }
 
     /// Returns why this message is not answered here.

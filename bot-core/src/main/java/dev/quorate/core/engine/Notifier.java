@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
@@ -174,11 +175,15 @@ final class Notifier {
         tell(incoming.place(), new Notice.Refused(refusal, isClick ? Notice.Audience.ASKER : Notice.Audience.ROOM));
     }
 
-    /// Posts the notice with a button for each command, where the chat has buttons.
-    void offer(Place place, Notice notice, List<String> commands, Instant... times) {
+    /// Posts the notice with these buttons, where the chat has buttons.
+    void offer(Place place, Notice notice, List<CommandButton> buttons, Instant... times) {
         tell(
                 place,
-                isLive(place) || commands.isEmpty() ? notice : new Notice.Offered(notice.text(), commands),
+                isLive(place) || buttons.isEmpty()
+                        ? notice
+                        : new Notice.Offered(
+                                notice.text(),
+                                buttons.stream().map(CommandButton::command).toList()),
                 List.of(times));
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.run.Progress;
@@ -14,6 +15,8 @@ import java.util.TreeSet;
 
 /// Resolves which cluster is meant in a room. A cluster that is not bound to the room does not exist there.
 final class Rooms {
+    private static final int MOST_BUTTONS = 5;
+
     private final Map<ClusterName, RunQueue> queues;
 
     Rooms(Map<ClusterName, RunQueue> queues) {
@@ -81,6 +84,14 @@ final class Rooms {
         return fits.size() == 1
                 ? new One(fits.getFirst())
                 : no("This room has several clusters.", "Say which with `on CLUSTER`: " + names(here) + ".");
+    }
+
+    /// The same question for each cluster of the room, as far as a row of buttons goes.
+    List<CommandButton> onEach(Incoming incoming, String question) {
+        return CommandButton.each(clusters(incoming).stream()
+                .limit(MOST_BUTTONS)
+                .map(name -> question + " on " + name)
+                .toList());
     }
 
     /// Returns the rooms of the run's cluster.

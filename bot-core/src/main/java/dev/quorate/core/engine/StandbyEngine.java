@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.Passwords;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
@@ -68,7 +69,11 @@ public final class StandbyEngine implements MessageHandler {
     private boolean keep(Incoming incoming) {
         var delivery = incoming.place().thread();
         var kept = new Incoming(
-                incoming.account(), incoming.place(), incoming.text(), incoming.manner(), Optional.of(delivery));
+                incoming.account(),
+                incoming.place(),
+                Passwords.hidden(incoming.text()),
+                incoming.manner(),
+                Optional.of(delivery));
         try {
             if (!inbox.keep(kept, clock.now())) {
                 throw new IllegalStateException("two things were said in the thread " + delivery);

@@ -7,6 +7,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.notice.Sentences;
@@ -276,7 +277,7 @@ final class Votes {
                                             + Utc.clock(run.updated()) + ".",
                                     "Say `" + next + "`."),
                             Notice.Audience.ASKER),
-                    List.of(next),
+                    CommandButton.each(List.of(next)),
                     run.updated());
         });
         return over.isPresent();

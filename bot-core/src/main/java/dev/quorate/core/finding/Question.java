@@ -21,6 +21,11 @@ public interface Question {
 
     Report answer(Optional<Target> member, ClusterState seen);
 
+    /// Whether the answer is only for the person who asks, who must be listed in the configuration.
+    default boolean isConfidential() {
+        return false;
+    }
+
     /// Whether a second sample of the metrics is taken after the answer, for [#followUp].
     default boolean samplesTwice() {
         return false;

@@ -101,6 +101,13 @@ public record Report(
         return new Report(verdict, rows, findings, buttons, file, true);
     }
 
+    /// Returns the report for a chat that would show its file to the whole room.
+    public Report withoutFile() {
+        var kept = new ArrayList<>(rows);
+        file.ifPresent(_ -> kept.add(Row.text("To get all lines as a file, ask me in a direct message.")));
+        return new Report(verdict, kept, findings, buttons, Optional.empty(), moreFollows);
+    }
+
     /// Returns the report for somebody who may not read the hosts' logs.
     public Report withoutLogs() {
         var kept = new ArrayList<>(

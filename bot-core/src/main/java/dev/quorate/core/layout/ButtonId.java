@@ -1,6 +1,6 @@
 package dev.quorate.core.layout;
 
-import dev.quorate.core.command.Colloquial;
+import dev.quorate.core.command.CommandButton;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -46,7 +46,8 @@ public enum ButtonId {
         return Optional.of(id)
                 .filter(one -> one.startsWith(SAY))
                 .map(one -> one.substring(SAY.length()))
-                .filter(Colloquial::mayBeButton);
+                .flatMap(CommandButton::of)
+                .map(CommandButton::command);
     }
 
     public String id() {

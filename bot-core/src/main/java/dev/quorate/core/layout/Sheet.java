@@ -1,7 +1,7 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.command.Colloquial;
+import dev.quorate.core.command.CommandButton;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 ///
 /// - `isHostOutput`: the columns are host output. They never appear where only text is shown, such as a
 ///   notification: without their frame they could be mistaken for the bot's own text.
-/// - `calls`: accounts to mention; `buttons`: commands that a click sends
+/// - `calls`: accounts to mention; `buttons`: each says a command
 /// - `link`: leads to another message of ours
 public record Sheet(
         List<Line> lines,
@@ -20,7 +20,7 @@ public record Sheet(
         boolean isHostOutput,
         Optional<Document> file,
         List<String> calls,
-        List<String> buttons,
+        List<CommandButton> buttons,
         Optional<Link> link) {
     private static final int MOST_CALLS = 30;
 
@@ -51,14 +51,7 @@ public record Sheet(
     }
 
     Sheet offering(List<String> commands) {
-        return new Sheet(
-                lines,
-                columns,
-                isHostOutput,
-                file,
-                calls,
-                commands.stream().filter(Colloquial::mayBeButton).toList(),
-                link);
+        return new Sheet(lines, columns, isHostOutput, file, calls, CommandButton.each(commands), link);
     }
 
     /// Returns the sheet with the time before its first line.

@@ -11,6 +11,10 @@ public record Incoming(People.Account account, Place place, String text, Manner 
         this(account, place, text, Manner.ADDRESSED, Optional.empty());
     }
 
+    public Incoming withText(String other) {
+        return new Incoming(account, place, other, manner, delivery);
+    }
+
     /// How the message was addressed.
     public enum Manner {
         /// Addressed to the bot in a room.

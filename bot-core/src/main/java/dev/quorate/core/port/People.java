@@ -2,6 +2,7 @@ package dev.quorate.core.port;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Vote;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,6 +13,9 @@ public interface People {
 
     /// The person of this name, if the configuration has them.
     Optional<Person> named(String name);
+
+    /// Everybody in the configuration.
+    List<Person> all();
 
     /// All accounts of the person of this name.
     Set<Account> accounts(String name);

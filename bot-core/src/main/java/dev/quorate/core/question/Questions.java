@@ -8,6 +8,13 @@ public final class Questions {
     private Questions() {}
 
     public static List<Question> all() {
-        return List.of(new Diagnose(), new Health(), new Members());
+        return List.of(
+                new Diagnose(),
+                new Health(),
+                new Members(),
+                new MemberLog(),
+                new SnapshotList(),
+                new DatabaseSize(),
+                new VersionList());
     }
 }

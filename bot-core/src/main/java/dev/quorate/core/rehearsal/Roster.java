@@ -2,6 +2,7 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.People;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +26,11 @@ public record Roster(Map<People.Account, Person> accounts) implements People {
                         .filter(person -> person.name().equals(name))
                         .isPresent())
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public List<Person> all() {
+        return accounts.values().stream().distinct().toList();
     }
 
     @Override

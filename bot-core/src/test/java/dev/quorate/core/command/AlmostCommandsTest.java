@@ -76,9 +76,9 @@ final class AlmostCommandsTest {
     }
 
     @Test
-    void who_says_nothing_is_told_so_and_who_names_a_cluster_alone_is_not_understood() {
-        assertThat(refused(" ").refusal().why()).isEqualTo("You said nothing that I know.");
-        assertThat(refused("on prod-eu").refusal().why()).isEqualTo("I do not know `on prod-eu`.");
+    void neither_nothing_nor_a_cluster_alone_is_understood() {
+        assertThat(refused(" ").refusal().why()).isEqualTo("I did not understand that.");
+        assertThat(refused("on prod-eu").refusal().why()).isEqualTo("I did not understand that.");
     }
 
     @ParameterizedTest(name = "`{0}`")
@@ -136,11 +136,12 @@ final class AlmostCommandsTest {
     @Test
     void help_says_what_x_is_where_a_command_asks_for_a_plan_and_lines_the_summaries_up() {
         assertThat(GRAMMAR.help("re").lines())
-                .startsWith(
+                .containsSequence(
                         "replace member X                   replace a failed member",
                         "recover cluster from X [lost Y,Z]  after a disaster")
-                .endsWith("`on CLUSTER` says which cluster; `because REASON` says why. Case and extra blanks do not"
-                        + " matter.");
+                .endsWith(
+                        "Add `on CLUSTER` if the room has several clusters. Add `because REASON` to tell the approvers"
+                                + " why.");
         assertThat(GRAMMAR.help("replace").lines())
                 .contains("X is an IP address, a host name, a member's name or its hex id.");
         assertThat(GRAMMAR.help("").lines())
@@ -151,7 +152,9 @@ final class AlmostCommandsTest {
     @ParameterizedTest(name = "`{0}`")
     @ValueSource(strings = {"x", "go", "zz", "it", "tspo"})
     void neither_a_letter_or_two_nor_a_short_word_with_two_mistakes_is_a_near_miss(String line) {
-        assertThat(refused(line).refusal().instead()).isEqualTo("Say `help` for what I understand.");
+        assertThat(refused(line).refusal().instead())
+                .doesNotContain("Did you mean")
+                .contains("`help`");
     }
 
     void a_line_is_taken_whole_or_refused() {

@@ -98,6 +98,12 @@ class GrammarTest {
                         "check",
                         "clusters",
                         "whoami",
+                        "logs",
+                        "snapshots",
+                        "size",
+                        "version",
+                        "history",
+                        "approvers",
                         "help");
         assertThat(grammar().help("approve").lines())
                 .containsExactly("approve PLAN  say yes to a plan that somebody else asked for");
@@ -244,12 +250,12 @@ class GrammarTest {
         preview health              | can be previewed
         approve                     | is not complete
         approve 7f3                 | at least 4
-        approve xyz123              | not the beginning of a plan's digest
+        approve xyz123              | not the id of a plan
         approve 7f3a now            | more after `approve`
         deny 7f3a                   | A denial needs a reason
         deny 7f3a because           | A denial needs a reason
         stop 7f3a now               | more after `stop`
-        stop now                    | not the beginning of a plan
+        stop now                    | not the id of a plan
         health node2                | more after `health`
         status a b                  | more after `status`
         replace member -oProxy      | Only letters, digits
@@ -267,39 +273,38 @@ class GrammarTest {
 
     @ParameterizedTest(name = "`{0}` suggests `{1}`")
     @CsvSource({
-        "replce member node2, replace member X",
-        "replace membr node2, replace member X",
-        "replcae member node2, replace member X",
-        "repalce member node2, replace member X",
-        "replace node2, replace member X",
-        "replace members node2, replace member X",
-        "relpace member node2, replace member X",
+        "replce member node2, replace member node2",
+        "replace membr node2, replace member node2",
+        "replcae member node2, replace member node2",
+        "repalce member node2, replace member node2",
+        "replace members node2, replace member node2",
+        "relpace member node2, replace member node2",
         "move membr node2, move member X to ADDRESS",
-        "mvoe member node2 to x, move member X to ADDRESS",
-        "aprove 7f3a, approve PLAN",
-        "approv 7f3a, approve PLAN",
-        "apporve 7f3a, approve PLAN",
-        "aprrove 7f3a, approve PLAN",
-        "appove 7f3a, approve PLAN",
-        "approved 7f3a, approve PLAN",
+        "mvoe member node2 to x, move member node2 to x",
+        "aprove 7f3a, approve 7f3a",
+        "approv 7f3a, approve 7f3a",
+        "apporve 7f3a, approve 7f3a",
+        "aprrove 7f3a, approve 7f3a",
+        "appove 7f3a, approve 7f3a",
+        "approved 7f3a, approve 7f3a",
         "denny 7f3a, deny PLAN because REASON",
         "dney 7f3a, deny PLAN because REASON",
-        "withdrow 7f3a, withdraw PLAN",
-        "withdra 7f3a, withdraw PLAN",
-        "stpo, stop [PLAN]",
-        "stopp, stop [PLAN]",
-        "resum, resume [PLAN]",
-        "rety, retry [PLAN]",
-        "abrot, abort [PLAN]",
+        "withdrow 7f3a, withdraw 7f3a",
+        "withdra 7f3a, withdraw 7f3a",
+        "stpo, stop",
+        "stopp, stop",
+        "resum, resume",
+        "rety, retry",
+        "abrot, abort",
         "helth, health",
         "heatlh, health",
         "member, members",
-        "statsu, status [RUN]",
-        "stauts, status [RUN]",
+        "statsu, status",
+        "stauts, status",
         "cluster, clusters",
         "whoam, whoami",
-        "hlep, help [COMMAND]",
-        "previw replace member x, preview COMMAND"
+        "hlep, help",
+        "previw replace member x, preview replace member x"
     })
     void a_near_miss_suggests_the_right_command(String typo, String usage) {
         assertThat(parse(typo))
@@ -309,12 +314,24 @@ class GrammarTest {
     }
 
     @ParameterizedTest(name = "`{0}`")
-    @ValueSource(strings = {"good morning", "xyzzy", "sudo reboot", "11", "the cluster is slow today"})
+    @ValueSource(
+            strings = {
+                "good morning",
+                "xyzzy",
+                "sudo reboot",
+                "db is full",
+                "move leader to node3",
+                "replace disk",
+                "11",
+                "the cluster is slow today"
+            })
     void a_far_miss_points_at_help_and_guesses_nothing(String line) {
         assertThat(parse(line))
                 .isInstanceOfSatisfying(
                         ParsedCommand.NotUnderstood.class,
-                        no -> assertThat(no.refusal().instead()).isEqualTo("Say `help` for what I understand."));
+                        no -> assertThat(no.refusal().instead())
+                                .doesNotContain("Did you mean")
+                                .contains("`help`"));
     }
 
     @Test

@@ -51,6 +51,11 @@ public final class ConfiguredPeople implements People {
     }
 
     @Override
+    public List<Person> all() {
+        return List.copyOf(byName.values());
+    }
+
+    @Override
     public Optional<Person> named(String name) {
         return Optional.ofNullable(byName.get(name));
     }

@@ -132,13 +132,13 @@ final class IncidentLogTest {
     @Test
     void plain_words_find_their_cluster_or_get_a_button_for_each() {
         bob.mentions(ROOM, "is etcd ok?");
-        assertThat(whisper("several clusters")).contains("say:health on beta");
+        assertThat(whisper("several clusters")).contains("say:diagnose on beta");
 
         bob.mentions(ROOM, "is beta ok?");
         assertThat(message("is degraded")).contains("beta is degraded");
 
-        bob.mentions(ROOM, "fix 10.0.1.2 on beta");
-        assertThat(whisper("no milder cure")).contains("say:replace member 10.0.1.2 on beta");
+        bob.mentions(ROOM, "replace 10.0.1.2 on beta");
+        assertThat(whisper("My command for that")).contains("say:replace member 10.0.1.2 on beta");
     }
 
     private String card(OpenPlan plan, String state) {

@@ -111,7 +111,7 @@ final class SlackStoryTest {
         var plan = stage.asked(SlackPeople.ALICE, "delta", ROOM);
         bob.forges(ROOM, plan.card(), "say:approve " + plan.brief(), "");
         bob.mentions(ROOM, "hello there");
-        Waiting.until("the buttons", () -> slack.sent(ROOM).toString().contains("say:health"));
+        Waiting.until("the buttons", () -> slack.sent(ROOM).toString().contains("say:diagnose"));
         bob.forges(ROOM, plan.card(), "say:health", "");
         Waiting.until("the health", () -> slack.sent(ROOM).toString().contains("delta is"));
         stage.settle();

@@ -114,7 +114,7 @@ final class DeliveriesTest {
             inbox(room).done(ask);
             room.returns();
             room.hears(ask);
-            assertThat(room.reply("alice", "help whoami").text()).contains("the person you are known as");
+            assertThat(room.reply("alice", "help whoami").text()).contains("your name and groups");
             assertThat(room.texts()).hasSize(1);
         }
     }
@@ -152,7 +152,7 @@ final class DeliveriesTest {
                     .contains("slack:alice is alice");
             room.hears(ask);
             room.looksForWhatOthersKept();
-            assertThat(room.reply("alice", "help whoami").text()).contains("the person you are known as");
+            assertThat(room.reply("alice", "help whoami").text()).contains("your name and groups");
             assertThat(room.texts()).hasSize(2);
             assertThat(room.left()).isEmpty();
         }

@@ -44,7 +44,7 @@ final class StopsTest {
             room.reply("bob", "approve " + plan);
             room.awaits(RunState.STOPPED);
 
-            assertThat(answer.get()).contains("That word stops nothing", "`stop " + plan + "`");
+            assertThat(answer.get()).contains("Only `stop` stops a run", "`stop " + plan + "`");
             assertThat(room.reply("carol", "continue").text()).contains("I did nothing", "`resume " + plan + "`");
             assertThat(room.reply("carol", "pause").text()).contains("has halted already");
             assertThat(room.reply("carol", "cancel").text())

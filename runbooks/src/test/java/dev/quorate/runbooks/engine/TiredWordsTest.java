@@ -33,27 +33,28 @@ final class TiredWordsTest {
                 "why is 10.0.1.2 down"
             })
     void a_plain_question_gets_the_health(String typed) throws InterruptedException {
-        assertThat(bot.reply("alice", typed)).isInstanceOf(Notice.HealthSeen.class);
+        assertThat(bot.reply("alice", typed)).isInstanceOf(Notice.Reported.class);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "fix 10.0.1.2, `replace member 10.0.1.2`",
+        "fix 10.0.1.2, replace member 10.0.1.2",
         "restart etcd on 10.0.1.2, Ask `replace member 10.0.1.2`",
         "restart etcd on 10.0.1.1, I did not plan to restart",
         "replace member 10.0.1.2 its disk died, `replace member 10.0.1.2 because its disk died`",
         "etcdctl member list, 10.0.1.3",
         "snapshot, Save and verify a snapshot",
-        "defrag, the cluster can lose none",
-        "restart, `restart member X`",
-        "help, Now: health",
-        "help me, Now: health",
+        "defrag, the cluster cannot spare one",
+        "restart, `restart member 10.0.1.1`",
+        "help, say `diagnose`",
+        "help me, 10.0.1.2",
         "snapshot because we Upgrade, because we Upgrade",
         "replace member 10.0.1.2 its disk won't spin, `replace member 10.0.1.2 because its disk won't spin`",
-        "stop?, Did you mean `stop",
-        "who's on call?, Say `help`"
+        "stop?, No run is under way",
+        "who's on call?, needs 1 of etcd-oncall: alice"
     })
     void other_words_lead_to_what_helps_with_a_wiped_member(String typed, String answer) throws InterruptedException {
+        bot.interceptor.showLogs();
         bot.cluster.wipe(2);
         assertThat(bot.answer("alice", typed)).contains(answer);
         assertThat(bot.cluster.acts()).isEmpty();

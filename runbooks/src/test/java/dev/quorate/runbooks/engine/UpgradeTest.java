@@ -44,7 +44,7 @@ final class UpgradeTest {
     void a_word_that_is_no_version_is_refused_with_an_example() throws InterruptedException {
         try (var bot = new RehearsalBot(3)) {
             assertThat(bot.refusal("alice", "check upgrade latest"))
-                    .isEqualTo("I looked at nothing. `latest` is no version of etcd. Say `check upgrade 3.6`, for"
+                    .isEqualTo("I checked nothing. `latest` is not a version of etcd. Say `check upgrade 3.6`, for"
                             + " example.");
             assertThat(bot.answer("alice", "check upgrade 3.6")).contains("etcd cannot go from 3.4 to 3.6 at once.");
         }

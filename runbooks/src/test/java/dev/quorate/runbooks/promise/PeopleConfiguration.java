@@ -2,6 +2,7 @@ package dev.quorate.runbooks.promise;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.port.People;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,11 @@ record PeopleConfiguration(Map<String, String> names, Set<String> oncall, boolea
     private Optional<Person> person(String human) {
         return Optional.ofNullable(names.get(human))
                 .map(name -> new Person(name, oncall.contains(human) ? Set.of("etcd-oncall") : Set.of()));
+    }
+
+    @Override
+    public List<Person> all() {
+        return names.keySet().stream().flatMap(human -> person(human).stream()).toList();
     }
 
     @Override

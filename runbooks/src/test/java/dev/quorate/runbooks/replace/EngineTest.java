@@ -162,7 +162,7 @@ class EngineTest {
         try (var bot = new RehearsalBot(3)) {
             assertThat(bot.answer("bob", "whoami")).isEqualTo("unix:bob is bob, of etcd-oncall");
             assertThat(bot.answer("dave", "whoami"))
-                    .isEqualTo("unix:dave is dave, in no group: may ask, may not approve");
+                    .isEqualTo("unix:dave is dave, in no group. You can ask for plans, but not approve them.");
             assertThat(bot.answer("eve", "whoami")).contains("I do not know who unix:eve is");
         }
     }
@@ -173,7 +173,8 @@ class EngineTest {
             assertThat(bot.answer("eve", "clusters")).startsWith("prod-eu: http://10.0.1.1:2379, ");
             assertThat(bot.answer("eve", "help")).contains("replace member X", "approve PLAN");
             assertThat(bot.answer("eve", "status")).isEqualTo("Nothing is open in this room.");
-            assertThat(bot.answer("eve", "status 7f3a91c2")).isEqualTo("No run or plan `7f3a91c2` is known here.");
+            assertThat(bot.answer("eve", "status 7f3a91c2"))
+                    .startsWith("I know no plan or run `7f3a91c2` in this room.");
         }
     }
 

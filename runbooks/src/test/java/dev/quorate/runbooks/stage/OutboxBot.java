@@ -150,6 +150,11 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     @Override
+    public List<Person> all() {
+        return groups.keySet().stream().flatMap(name -> named(name).stream()).toList();
+    }
+
+    @Override
     public Optional<Person> named(String name) {
         return Optional.ofNullable(groups.get(name)).map(known -> new Person(name, known));
     }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Shared;
@@ -39,6 +40,7 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     private record Late(AtomicInteger looks, Interference effect) {}
 
     private final SimulatedCluster cluster;
+    private volatile boolean showsLogs;
     private final Map<String, Interference> effects = new ConcurrentHashMap<>();
     private final Map<String, Late> later = new ConcurrentHashMap<>();
     private final AtomicInteger acts = new AtomicInteger();
@@ -180,6 +182,16 @@ public final class PortInterceptor implements EtcdPort, HostPort {
             database.ifPresent(large -> large.startsOn(start.host()));
         }
         return cluster.act(action, deadline);
+    }
+
+    /// From now on the hosts show their logs. Most tests are about plans, and keep their texts free of them.
+    public void showLogs() {
+        showsLogs = true;
+    }
+
+    @Override
+    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return showsLogs ? cluster.examine(host, deadline) : Optional.empty();
     }
 
     @Override

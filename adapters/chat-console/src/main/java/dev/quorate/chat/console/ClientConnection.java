@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.command.Passwords;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.MessageHandler;
@@ -119,7 +120,7 @@ final class ClientConnection {
     private void pass(Membership at, String text) {
         var place = new Place(at.name(), server.newThread());
         sendQueue.put(server.acknowledgement(place.thread()));
-        at.room().relay(sendQueue, server.said(place, who(at), text));
+        at.room().relay(sendQueue, server.said(place, who(at), Passwords.hidden(text)));
         try {
             handler.handle(new Incoming(account(at), place, text));
         } catch (RuntimeException e) {

@@ -66,7 +66,7 @@ final class Messages {
                 .mentionUsers(users);
         if (!sheet.buttons().isEmpty()) {
             whole.addComponents(ActionRow.of(sheet.buttons().stream()
-                    .map(command -> Button.secondary(ButtonId.SAY + command, command))
+                    .map(button -> Button.secondary(ButtonId.SAY + button.command(), button.label()))
                     .toList()));
         }
         sheet.link().ifPresent(link -> whole.addComponents(ActionRow.of(Button.link(link.url(), link.label()))));

@@ -5,6 +5,7 @@ import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.model.block.composition.ConfirmationDialogObject;
 import com.slack.api.model.block.element.BlockElement;
 import com.slack.api.model.block.element.ButtonElement;
+import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.layout.Choices;
 import dev.quorate.core.layout.Choices.Choice;
@@ -70,16 +71,16 @@ final class Buttons {
         return ActionsBlock.builder().elements(List.of(button.build())).build();
     }
 
-    /// Returns buttons that each send their label as a command.
-    static List<LayoutBlock> saying(List<String> commands) {
-        return commands.isEmpty()
+    /// Returns buttons that each say a command.
+    static List<LayoutBlock> saying(List<CommandButton> buttons) {
+        return buttons.isEmpty()
                 ? List.of()
                 : List.of(ActionsBlock.builder()
-                        .elements(commands.stream()
-                                .<BlockElement>map(command -> ButtonElement.builder()
-                                        .actionId(ButtonId.SAY + command)
-                                        .value(command)
-                                        .text(BlockWriter.words(command))
+                        .elements(buttons.stream()
+                                .<BlockElement>map(button -> ButtonElement.builder()
+                                        .actionId(ButtonId.SAY + button.command())
+                                        .value(button.command())
+                                        .text(BlockWriter.words(button.label()))
                                         .build())
                                 .toList())
                         .build());

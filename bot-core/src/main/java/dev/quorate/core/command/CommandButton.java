@@ -1,0 +1,67 @@
+package dev.quorate.core.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A button that says a command for whoever presses it. It may ask a question or ask for a plan. It never votes or
+/// orders: only a plan's card, which shows what is decided, has such buttons.
+public final class CommandButton {
+    /// Discord's ids have 100 characters, four of which are our prefix. Slack's have 255.
+    private static final int LONGEST = 96;
+
+    /// Slack's labels have 75 characters, Discord's 80.
+    private static final int LONGEST_LABEL = 75;
+
+    private static final Pattern PLAIN = Pattern.compile("[a-z][\\w.:, -]*");
+
+    private final String command;
+
+    private CommandButton(String command) {
+        this.command = command;
+    }
+
+    /// Returns empty if the command decides something, or if a chat could not carry it.
+    public static Optional<CommandButton> of(String command) {
+        return command.length() <= LONGEST
+                        && PLAIN.matcher(command).matches()
+                        && Words.of(command)
+                                .text()
+                                .transform(words -> Stream.of(words.split(" ", -1)))
+                                .noneMatch(BuiltIn::decides)
+                ? Optional.of(new CommandButton(command))
+                : Optional.empty();
+    }
+
+    /// Returns a button for each of the commands that can have one.
+    public static List<CommandButton> each(List<String> commands) {
+        return commands.stream()
+                .distinct()
+                .flatMap(command -> of(command).stream())
+                .toList();
+    }
+
+    public String command() {
+        return command;
+    }
+
+    public String label() {
+        return command.length() <= LONGEST_LABEL ? command : command.substring(0, LONGEST_LABEL - 1) + "\u2026";
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof CommandButton button && button.command.equals(command);
+    }
+
+    @Override
+    public int hashCode() {
+        return command.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return command;
+    }
+}

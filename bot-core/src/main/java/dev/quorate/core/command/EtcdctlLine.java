@@ -1,0 +1,89 @@
+package dev.quorate.core.command;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A pasted call of etcdctl or etcdutl, without what stands around it: prompt, variables, `sudo`, `kubectl exec`.
+///
+/// - `words`: its subcommand and arguments
+/// - `flags`: by their names without dashes
+record EtcdctlLine(List<String> words, Map<String, String> flags) {
+    private static final Pattern CALL = Pattern.compile("(?i)(?<![\\w-])etcd[cu]tl(?:\\.sh|3)?(?=[\\s\\u00a0])");
+    private static final Pattern END = Pattern.compile("[\\n;|&>#)]");
+    private static final Pattern QUOTES = Pattern.compile("[\"'`\u201c\u201d\u201e\u2018\u2019]");
+
+    /// The flags without a value. Any other takes the next word, so that no value is mistaken for an argument.
+    private static final Set<String> SWITCHES = Set.of(
+            "cluster",
+            "debug",
+            "hex",
+            "learner",
+            "insecure-discovery",
+            "insecure-skip-tls-verify",
+            "insecure-transport",
+            "no-sync",
+            "physical",
+            "prefix",
+            "keys-only",
+            "skip-hash-check",
+            "mark-compacted",
+            "help",
+            "h",
+            "version",
+            "v");
+
+    /// Returns the calls in a text whose passwords are hidden.
+    static List<EtcdctlLine> in(String text) {
+        var joined = text.replaceAll("\\\\[ \\t]*\\r?\\n", " ")
+                .replaceAll("\\$\\((?![^()]{0,200}etcdctl)[^()]{0,200}\\)", "x");
+        return CALL.splitAsStream(joined)
+                .skip(1)
+                .map(rest -> of(END.split(rest, 2)[0]))
+                .toList();
+    }
+
+    private static EtcdctlLine of(String arguments) {
+        var left = new ArrayList<>(
+                Stream.of(QUOTES.matcher(arguments).replaceAll("").split("[\\s\\u00a0\\\\]+", 0))
+                        .filter(word -> !word.isEmpty())
+                        .toList());
+        var words = new ArrayList<String>();
+        var flags = new HashMap<String, String>();
+        while (!left.isEmpty()) {
+            var word = left.removeFirst();
+            var flag = word.replaceFirst("^[-\u2013\u2014]+", "").split("=", 2);
+            if ("-\u2013\u2014".indexOf(word.charAt(0)) < 0) {
+                words.add(word);
+            } else if (flag.length == 2) {
+                flags.put(flag[0], flag[1]);
+            } else {
+                flags.put(
+                        flag[0],
+                        SWITCHES.contains(flag[0]) || flag[0].isEmpty() || left.isEmpty() ? "" : left.removeFirst());
+            }
+        }
+        return new EtcdctlLine(words, flags);
+    }
+
+    /// Returns the word at this position in lower case, or an empty string.
+    String word(int at) {
+        return at < words.size() ? words.get(at).toLowerCase(Locale.ROOT).replaceFirst("[?!.,]+$", "") : "";
+    }
+
+    /// Returns the host of the first peer URL. etcd 2 takes that as an argument.
+    Optional<String> peerHost() {
+        return Words.of(flags.getOrDefault("peer-urls", word(3))
+                        .replaceFirst(",.*", "")
+                        .replaceFirst(":\\d+/?$", ""))
+                .words()
+                .stream()
+                .findFirst();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.quorate.core.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// Commands as lines of help, under a heading for each kind.
+final class HelpText {
+    static final List<String> KINDS = List.of(Command.QUESTIONS, Command.PLANS, Command.DECISIONS);
+
+    private HelpText() {}
+
+    static String of(List<Command> shown, boolean withHeadings) {
+        var width = shown.stream()
+                .mapToInt(command -> command.phrase().usage().length())
+                .max()
+                .orElse(1);
+        var lines = new ArrayList<String>();
+        for (var kind : KINDS) {
+            if (withHeadings) {
+                lines.add(kind + ":");
+            }
+            shown.stream()
+                    .filter(command -> command.kind().equals(kind))
+                    .forEach(command -> lines.add(String.format(
+                            Locale.ROOT,
+                            "%-" + width + "s  %s",
+                            command.phrase().usage(),
+                            command.summary())));
+        }
+        if (shown.stream().anyMatch(Command::namesMember)) {
+            lines.add("X is an IP address, a host name, a member's name or its hex id.");
+        }
+        if (shown.stream().anyMatch(command -> command.meaning() instanceof Command.Asks)) {
+            lines.add("Add `on CLUSTER` if the room has several clusters. Add `because REASON` to tell the approvers"
+                    + " why.");
+        }
+        return String.join("\n", lines);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.quorate.core.command;
+
+import dev.quorate.core.cluster.ClusterName;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What people in a room can refer to, as far as the bot knows without a look.
+///
+/// - `hasOpenRun`: whether a plan waits or a run is under way there. It is asked late, so that a `stop` never waits for
+/// it
+public record Known(List<ClusterName> clusters, List<Host> hosts, BooleanSupplier hasOpenRun) {
+    public Known {
+        clusters = List.copyOf(clusters);
+        hosts = List.copyOf(hosts);
+    }
+
+    /// A member, or a configured host without one.
+    ///
+    /// - `word`: how a command names it
+    /// - `names`: its address, name and id, in lower case
+    public record Host(ClusterName cluster, String word, Set<String> names) {
+        public Host {
+            names = Set.copyOf(names);
+        }
+
+        public static Host of(ClusterName cluster, String word, String... names) {
+            return new Host(
+                    cluster,
+                    word,
+                    Stream.of(names).map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet()));
+        }
+    }
+
+    Optional<ClusterName> cluster(String word) {
+        return clusters.stream()
+                .filter(name -> name.value().equalsIgnoreCase(word))
+                .findFirst();
+    }
+
+    /// `word` is in lower case. Two clusters may have members of the same name.
+    List<Host> hosts(String word) {
+        return hosts.stream().filter(host -> host.names().contains(word)).toList();
+    }
+
+    Known within(ClusterName cluster) {
+        return new Known(
+                clusters,
+                hosts.stream().filter(host -> host.cluster().equals(cluster)).toList(),
+                hasOpenRun);
+    }
+}

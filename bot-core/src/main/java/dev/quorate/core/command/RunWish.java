@@ -1,0 +1,46 @@
+package dev.quorate.core.command;
+
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Informal words about a plan or a run. None of them is a vote or an order: it is answered with the command to type.
+public enum RunWish {
+    YES("(?:(?:yes|y|yep|yeah|ok|okay|sure|go|go ahead|do|lgtm|looks good(?: to"
+            + " me)?|ship|confirm(?:ed)?|agreed?|accept(?:ed)?|approved?|\\+1|:\\+1:|:thumbsup:|\ud83d\udc4d)"
+            + " ?)+"),
+    TAKE_BACK("cancel|undo|roll ?back|revert|withdraw|reject|decline|no|nope|-1|never ?mind|go back|(?:do"
+            + " not|don't|dont) do"),
+    HALT("(?:(?:no|pause|halt|hold|hold on|hang on|wait|freeze|stop|don'?t) ?)+"),
+    GO_ON("continue|go on|carry on|keep going|proceed|try again"),
+    AGAIN("ask again(?= [0-9a-f]{8})");
+
+    private static final int LONGEST = 200;
+    private static final Pattern POLITE = Pattern.compile(
+            "[@/]?\\bquorate\\b:?|\\b(?:please|pls|plz|(?:can|could) you|thanks|thx|now|i)\\b|^/|[,?!.]");
+    private static final String OBJECT =
+            "(?: (?:it|that|this|everything|all|(?:the |my )?(?:plan|run)))?(?: ([0-9a-f]{8,64}))?";
+
+    private final Pattern phrase;
+
+    RunWish(String verb) {
+        this.phrase = Pattern.compile("(?:" + verb + ")" + OBJECT);
+    }
+
+    public static Optional<RunWish> of(String text) {
+        return Stream.of(values()).filter(wish -> wish.in(text).isPresent()).findFirst();
+    }
+
+    /// Returns the digest that the wish names, or an empty string for none. Returns empty if the text is not this wish.
+    public Optional<String> in(String text) {
+        if (text.length() > LONGEST) {
+            return Optional.empty();
+        }
+        var plain = POLITE.matcher(text.strip().toLowerCase(Locale.ROOT).replace('\u2019', '\''))
+                .replaceAll(" ");
+        var found = phrase.matcher(plain.strip().replaceAll("\\s+", " "));
+        return found.matches() ? Optional.of(Objects.requireNonNullElse(found.group(1), "")) : Optional.empty();
+    }
+}

@@ -1,0 +1,172 @@
+package dev.quorate.core.command;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Free text, reduced to what rules can match: clauses of terms, and the hosts and the cluster that it names.
+/// `Pls repalce the node 10.0.1.2, its disk is dead` becomes `replace member @0` and `disk is trouble`.
+///
+/// - `hosts`: in the order of their first mention; `@0` is the first
+record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName> cluster) {
+    private static final Pattern CLAUSE_END = Pattern.compile(
+            "[,;!?\\n()]|\\.(?=\\s|$)|\\s[-\u2013\u2014]+\\s|\\s(?:because|since|so|and|but|its|it is)\\s");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{N}._:-]*[\\p{L}\\p{N}])?");
+    private static final Pattern NUMBERED =
+            Pattern.compile("\\b(?:node|member|etcd|host|server|master) (?:number |no |#)?(\\d{1,2})\\b(?![.:]\\d)");
+    private static final Pattern VERSION = Pattern.compile("v?\\d\\.\\d+(\\.\\d+)?");
+
+    /// An IP address, a hex id, or a name with a digit in it.
+    private static final Pattern LIKE_A_HOST = Pattern.compile(
+            "\\d+(\\.\\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]+|[0-9a-f]{12,16}|[a-z]{2}[a-z._-]*\\d[\\w.-]*");
+
+    /// Expressions of several words, and the one word for each.
+    private static final List<Map.Entry<Pattern, String>> EXPRESSIONS = Stream.of(
+                    "\\b(back) (up)\\b|\\bback-up\\b=backup",
+                    "\\b(take|kick|throw) out\\b|\\bget rid of\\b=remove",
+                    "\\b(shut ?down|power (off|cycle))\\b=reboot",
+                    "\\bhand over\\b=transfer",
+                    "\\bon[ -]call\\b=oncall",
+                    "\\bcontrol[ -]plane\\b=kubernetes",
+                    "\\bgoing on\\b=happening",
+                    "\\bread[ -]only\\b|\\b(no|out of) (space|memory)\\b|\\btoo (big|large|high)\\b=trouble",
+                    "\\bout of (the )?(cluster|etcd)\\b=from etcd",
+                    "\\bforce[ -]new[ -]cluster\\b=recover",
+                    "\\bgood (morning|afternoon|evening|night)\\b=hello",
+                    "\\bgo ahead and\\b|\\bfor good\\b|\\bfor me\\b=please")
+            .map(rule -> rule.split("=", 2))
+            .map(rule -> Map.entry(Pattern.compile(rule[0]), rule[1]))
+            .toList();
+
+    /// A host in the text.
+    ///
+    /// - `word`: how a command names it
+    /// - `known`: the configured hosts that it can mean; none if it only looks like a host
+    record Mention(String word, List<Known.Host> known) {
+        boolean isSame(Mention other) {
+            return word.equals(other.word) || (!known.isEmpty() && known.equals(other.known));
+        }
+    }
+
+    static Sentence of(String text, Known all) {
+        var plain = text.toLowerCase(Locale.ROOT)
+                .replaceAll("(?<=\\d)['\u2019]s\\b", "")
+                .replaceAll("(?<=\\p{L})['\u2019`\u00b4](?=\\p{L})", "");
+        var named = words(plain)
+                .flatMap(word -> all.cluster(word).stream())
+                .distinct()
+                .toList();
+        var cluster = named.stream().findFirst().filter(_ -> named.size() == 1);
+        var known = cluster.map(all::within).orElse(all);
+        for (var expression : EXPRESSIONS) {
+            plain = expression.getKey().matcher(plain).replaceAll(expression.getValue());
+        }
+        plain = NUMBERED.matcher(plain)
+                .replaceAll(found -> numbered(found.group(1), known).orElse("$0"));
+        var hosts = new ArrayList<Mention>();
+        var clauses = new ArrayList<String>();
+        CLAUSE_END.splitAsStream(plain).forEachOrdered(clause -> clauses.add(terms(clause, known, hosts)));
+        clauses.removeIf(String::isEmpty);
+        return new Sentence(clauses, hosts, cluster.or(() -> clusterOf(hosts)));
+    }
+
+    private static Stream<String> words(String text) {
+        return WORD.matcher(text).results().map(found -> found.group());
+    }
+
+    /// `node 2` means the one member whose name ends with that number.
+    private static Optional<String> numbered(String number, Known known) {
+        var names = known.hosts().stream()
+                .flatMap(host -> host.names().stream())
+                .filter(name -> name.matches("[a-z][a-z_-]*0*" + number))
+                .distinct()
+                .toList();
+        return names.stream().findFirst().filter(_ -> names.size() == 1);
+    }
+
+    private static String terms(String clause, Known known, List<Mention> hosts) {
+        var terms = new ArrayList<String>();
+        words(clause).forEachOrdered(word -> {
+            if (known.cluster(word).isPresent() && !Vocabulary.has(word)) {
+                terms.add("etcd");
+            } else {
+                mention(word, known)
+                        .ifPresentOrElse(host -> terms.add("@" + index(host, hosts)), () -> terms.addAll(terms(word)));
+            }
+        });
+        terms.removeIf(Vocabulary.FILLER::equals);
+        return String.join(" ", terms);
+    }
+
+    private static List<String> terms(String word) {
+        return VERSION.matcher(word).matches()
+                ? List.of(word)
+                : Stream.of(word.split("[._:-]+", 0))
+                        .map(part -> Vocabulary.term(part).orElse(part))
+                        .toList();
+    }
+
+    private static int index(Mention host, List<Mention> hosts) {
+        for (var at = 0; at < hosts.size(); at++) {
+            if (hosts.get(at).isSame(host)) {
+                return at;
+            }
+        }
+        hosts.add(host);
+        return hosts.size() - 1;
+    }
+
+    /// Also finds a host behind a label, with a port, with its domain, and in the name of its pod.
+    static Optional<Mention> mention(String word, Known known) {
+        if (Vocabulary.has(word) || !Address.isValid(word)) {
+            return Optional.empty();
+        }
+        var bare = word.replaceFirst("^([^:]+):\\d+$", "$1");
+        var last = bare.replaceFirst("^[a-z_]+:([^:]+)(:\\d+)?$", "$1");
+        return Stream.of(bare, last, last.replaceFirst("\\..*", ""), last.replaceFirst("^etcd-", ""))
+                .filter(name -> !known.hosts(name).isEmpty())
+                .map(name -> new Mention(name, known.hosts(name)))
+                .findFirst()
+                .or(() -> Optional.of(new Mention(bare, List.of()))
+                        .filter(_ -> LIKE_A_HOST.matcher(bare).matches()));
+    }
+
+    private static Optional<ClusterName> clusterOf(List<Mention> hosts) {
+        var clusters = hosts.stream()
+                .flatMap(host -> host.known().stream())
+                .map(Known.Host::cluster)
+                .distinct()
+                .toList();
+        return clusters.stream().findFirst().filter(_ -> clusters.size() == 1);
+    }
+
+    /// All terms, with blanks between them.
+    String text() {
+        return String.join(" ", clauses);
+    }
+
+    /// Whether these terms stand somewhere in the text. `terms` is a regular expression.
+    boolean has(String terms) {
+        return Pattern.compile("(?<!\\S)(?:" + terms + ")(?!\\S)")
+                .matcher(text())
+                .find();
+    }
+
+    /// Returns the one configured host that is named; empty if there is none, or if there are several.
+    Optional<String> member() {
+        var named = hosts.stream().filter(host -> !host.known().isEmpty()).toList();
+        return named.stream().findFirst().filter(_ -> named.size() == 1).map(Mention::word);
+    }
+
+    /// Like `member`, but a word that only looks like a host also counts.
+    Optional<String> host() {
+        return member().or(() ->
+                hosts.stream().findFirst().filter(_ -> hosts.size() == 1).map(Mention::word));
+    }
+}

@@ -1,0 +1,142 @@
+package dev.quorate.core.command;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The words that people use, each with the term that it stands for. The rules of [Wishes] and [Topics] know only
+/// the terms, so a new synonym is one word here.
+final class Vocabulary {
+    /// The term of words that add nothing: politeness, articles, haste.
+    static final String FILLER = "-";
+
+    private static final int SHORTEST_WITH_TYPO = 4;
+
+    /// A term, then its synonyms. A term that is no English word stands for a whole family.
+    private static final String TABLE = """
+        -: please pls plz plis kindly quorate bot hi hey hello dear sir guys team folks sorry the a an our my your
+        -: this that these those some any now just asap quick quickly immediately again also then still already
+        -: systemctl sudo you u me us it its there here currently current right very really maybe one new
+        thanks: thank thx ty cheers
+        i: we im ive
+        is: are am was were be been being has have had got getting seems looks
+        do: does doing
+        can: could would will may possible able
+        need: needs want wants wanna must gotta lets let try like
+        should: shall safe
+        not: no dont doesnt didnt isnt arent wasnt cant cannot wont never nothing none without
+        what: whats wat wht which
+        who: whos whom somebody someone anybody anyone
+        how: hows
+        why: reason cause
+        when:
+        on: in at of for from
+        to: onto into
+        with: by
+        all: every everything everyone whole
+        last: latest recent recently newest previous past yesterday today ago earlier
+        show: list give get see view display print tell send fetch read look
+        replace: swap rebuild recreate reinstall reprovision
+        remove: delete drop kick evict decommission retire
+        add: join
+        promote:
+        move: migrate relocate
+        transfer: switch change hand elect
+        restart: bounce
+        start:
+        reboot: shutdown poweroff powercycle kill
+        recover: recovery
+        restore: restoring
+        take: make create save run trigger perform
+        defrag: defragment defragmentation shrink
+        compact: compaction
+        disarm: clear reset silence
+        renew: rotate
+        upgrade: update
+        increase: raise extend enlarge resize
+        mount: remount
+        chown:
+        fix: repair heal solve resolve diagnose diagnosis diagnostics investigate debug troubleshoot analyze check
+        did: done ran asked touched
+        happened: happen happens happening
+        etcd: etcd3 cluster
+        clusters:
+        kubernetes: k8s k3s kube kubectl kubeadm kubelet apiserver api patroni dcs controlplane production
+        member: node host server machine instance peer vm pod voter learner follower
+        members: nodes hosts servers machines instances peers masters voters memberlist
+        leader: leadership lead leads leading primary
+        master:
+        snapshot: backup bkp bakup dump
+        snapshots: backups
+        logs: log tail journal journalctl logfile syslog
+        history: audit
+        plans: plan runs pending waiting progress approvals
+        approve: approver approvers approves approval authorize oncall
+        permissions: permission rights role
+        owner: ownership
+        url: urls
+        version: versions release
+        size: big large usage quota mb gb
+        db: database data storage
+        disk: volume filesystem
+        space:
+        alarm: alarms
+        certificate: certificates cert certs tls ssl x509
+        commands: command manual docs documentation instructions features
+        help: halp hlp sos mayday hilfe ayuda socorro ajuda aide aiuto pomoc \u043f\u043e\u043c\u043e\u0433\u0438\u0442\u0435 \u6551\u547d
+        state: status health healthy ok okay fine good alive up working works work running ready stable normal
+        state: quorum sitrep situation reachable available responding respond sync
+        error: errors err warnings
+        trouble: down dead died dies die dying broken broke break kaput gone lost lose losing missing offline
+        trouble: fail fails failed failing failure crash crashed crashes crashing crashloop crashloopbackoff panic
+        trouble: slow latency lag lagging behind timeout timeouts timing timed hang hangs hanging stuck frozen
+        trouble: full nospace exceeded expired expire expires expiring corrupt corrupted corruption wiped
+        trouble: unhealthy unreachable unavailable unstable degraded notready refused denied readonly flapping
+        trouble: restarting restarts oom oomkilled killed stopped split election elections inconsistent mismatch
+        trouble: mistake accident accidentally wrong bad weird strange sick red fire problem problems issue issues outage incident disaster
+        trouble: emergency urgent critical alert alerts firing paged pager wtf omg damn shit fuck fucked ugh
+        """;
+
+    private static final Map<String, String> TERMS = TABLE.lines()
+            .map(line -> List.of(line.split(":? |:$", 0)))
+            .flatMap(words -> words.stream().distinct().map(word -> Map.entry(word, words.getFirst())))
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
+
+    /// Everyday words that are one letter away from a word of the table, and no typo of it.
+    private static final List<String> LOOKALIKES = List.of(
+            "remote", "stack", "smart", "mode", "more", "movie", "stop", "step", "late", "lots", "long", "love", "hold",
+            "hell", "head", "deal", "fill", "fall", "file", "find", "five", "fair", "hour", "home", "hope", "most",
+            "much", "many", "next", "note", "same", "sure", "talk", "time", "them", "they", "week", "well", "word",
+            "where", "while", "load", "contact", "header", "reader", "stage", "star");
+
+    private Vocabulary() {}
+
+    /// Whether the word, in lower case, is in the table as it stands.
+    static boolean has(String word) {
+        return TERMS.containsKey(word);
+    }
+
+    /// Returns the term for a word in lower case. A typo counts if it can mean only one term. A verb in the past
+    /// tense is no typo: `deleted` asks for nothing.
+    static Optional<String> term(String word) {
+        if (has(word) || word.length() < SHORTEST_WITH_TYPO || LOOKALIKES.contains(word)) {
+            return Optional.ofNullable(TERMS.get(word));
+        }
+        if (word.endsWith("ed")
+                && (has(word.substring(0, word.length() - 1)) || has(word.substring(0, word.length() - 2)))) {
+            return Optional.of("did");
+        }
+        if (word.startsWith("etcd")) {
+            return Optional.of("etcd");
+        }
+        var near = TERMS.keySet().stream()
+                .filter(known -> known.length() >= SHORTEST_WITH_TYPO
+                        && known.charAt(0) == word.charAt(0)
+                        && Suggestion.isTypo(word, known))
+                .map(TERMS::get)
+                .distinct()
+                .toList();
+        return near.stream().findFirst().filter(_ -> near.size() == 1);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.run.Progress;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The answer to `history`: the last plans of a cluster, the newest first.
+public final class HistoryText {
+    /// Each run is folded from all its events, so only a few are read.
+    public static final int MOST = 10;
+
+    private HistoryText() {}
+
+    /// - `all`: how many runs of the cluster the record has
+    public static String of(ClusterName cluster, List<Progress> newest, int all) {
+        if (newest.isEmpty()) {
+            return "Nobody has asked me for a plan on " + cluster + " yet.";
+        }
+        var lines = new ArrayList<>(List.of("Plans on " + cluster + ", the newest first"
+                + (all > newest.size() ? " (" + newest.size() + " of " + all + "):" : ":")));
+        for (var run : newest) {
+            lines.add(Utc.day(run.request().posted()) + "  " + run.digest().brief() + "  " + run.word() + "  "
+                    + run.request().plan().title());
+            lines.add("  asked by " + run.request().asker() + votes(run));
+        }
+        lines.add("For more about the newest, say `brief "
+                + newest.getFirst().digest().brief() + "`.");
+        return String.join("\n", lines);
+    }
+
+    private static String votes(Progress run) {
+        var approvers = run.votes().stream()
+                .filter(Vote.Yes.class::isInstance)
+                .map(Vote::speaker)
+                .distinct()
+                .toList();
+        return (approvers.isEmpty() ? "" : ", approved by " + String.join(" and ", approvers))
+                + Vote.denial(run.votes())
+                        .map(no -> ", denied by " + no.speaker())
+                        .orElse("");
+    }
+}

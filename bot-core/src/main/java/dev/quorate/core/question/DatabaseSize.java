@@ -1,0 +1,64 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Report.Row;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// `size`: how large the database file of each member is, and how much of it is in use.
+record DatabaseSize() implements Question {
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("size");
+    }
+
+    @Override
+    public String summary() {
+        return "the size of each member's database, and its quota";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.VITALS);
+    }
+
+    @Override
+    public Report answer(Optional<Target> member, ClusterState seen) {
+        var sized = seen.answered().stream()
+                .filter(view -> view.status().dbBytes() > 0)
+                .toList();
+        if (sized.isEmpty()) {
+            var why = seen.answered().isEmpty()
+                    ? "No member answers."
+                    : "Its members report none. etcd 2 has no database file.";
+            return Report.of(List.of(Row.headline("I cannot read the size of " + seen.name() + "."), Row.text(why)))
+                    .offering(List.of("diagnose"));
+        }
+        var largest =
+                sized.stream().mapToLong(view -> view.status().dbBytes()).max().orElseThrow();
+        var rows = new ArrayList<>(List.of(
+                Row.headline("The database of " + seen.name() + " has " + of(largest) + " on its largest member.")));
+        sized.forEach(view -> rows.add(Row.columns(view.endpoint().address() + "  "
+                + of(view.status().dbBytes())
+                + (view.status().dbInUseBytes() > 0 ? ", " + of(view.status().dbInUseBytes()) + " in use" : "")
+                + seen.exam()
+                        .of(view.endpoint())
+                        .flatMap(Vitals::quota)
+                        .map(quota -> ", quota " + of(quota))
+                        .orElse(""))));
+        rows.addAll(VersionList.silent(seen));
+        return Report.of(rows);
+    }
+
+    static String of(long bytes) {
+        return bytes < 1 << 20 ? Math.ceilDiv(bytes, 1024) + " KiB" : (bytes >> 20) + " MiB";
+    }
+}

@@ -1,0 +1,113 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Report.Row;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Target;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// `logs MEMBER`: the last errors and the last lines. All that was read is in the file.
+record MemberLog() implements Question {
+    /// Both parts together must fit one message in every chat: what overflows goes into a file, which is not private.
+    private static final int ERROR_CHARACTERS = 1_100;
+
+    private static final int LAST_CHARACTERS = 700;
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("logs X:MEMBER");
+    }
+
+    @Override
+    public String summary() {
+        return "the last errors and the last lines of a member's log";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.VITALS);
+    }
+
+    @Override
+    public boolean isConfidential() {
+        return true;
+    }
+
+    @Override
+    public Report answer(Optional<Target> member, ClusterState seen) {
+        var target = member.orElseThrow();
+        return NamedHost.in(seen, target)
+                .map(host -> seen.exam().log(host).isEmpty()
+                        ? unread(host, seen)
+                        : of(host, seen.exam().log(host)))
+                .orElseGet(() -> Report.of(List.of(NamedHost.unknown(seen, target))));
+    }
+
+    private static Report unread(Address host, ClusterState seen) {
+        var why = seen.host(host).orElse(null) instanceof HostView.Unreached unreached
+                ? "I cannot reach the host: " + unreached.why() + "."
+                : seen.exam().of(host).isPresent()
+                        ? "I found no lines of etcd there."
+                        : "I could not examine the host.";
+        return Report.of(List.of(
+                        Row.headline("I have no log of " + host + "."),
+                        Row.text(why),
+                        Row.text("For what else I can see, say:"),
+                        Row.command("diagnose " + host)))
+                .offering(List.of("diagnose " + host));
+    }
+
+    private static Report of(Address host, List<LogLine> log) {
+        var errors = log.stream().filter(LogLine::isTrouble).toList();
+        var rows = new ArrayList<Row>();
+        rows.add(Row.headline(
+                "Log of " + host + ": " + (errors.isEmpty() ? "none" : errors.size()) + " of the last " + log.size()
+                        + " lines " + (errors.size() == 1 ? "is an error or a warning." : "are errors or warnings.")));
+        rows.addAll(newest(errors, ERROR_CHARACTERS));
+        rows.add(Row.text("The log ends on " + Utc.day(log.getLast().at()) + " with:"));
+        rows.addAll(newest(log, LAST_CHARACTERS));
+        var whole = log.stream()
+                .map(line -> (line.isTrouble() ? "! " : "  ") + Utc.day(line.at()) + "  " + source(line) + line.text()
+                        + "\n")
+                .collect(Collectors.joining());
+        return Report.of(rows)
+                .offering(List.of("diagnose " + host))
+                .attaching(new Report.Attachment(
+                        "log-" + host.value().replace(':', '-') + ".txt", "Log of " + host, whole));
+    }
+
+    /// The newest lines that fit, oldest first. A crash loop repeats itself, so each message is shown once.
+    private static List<Row> newest(List<LogLine> lines, int characters) {
+        var rows = new ArrayList<Row>();
+        var shown = new HashSet<String>();
+        var left = characters;
+        for (var line : lines.reversed()) {
+            if (shown.add(line.gist())) {
+                var text = Utc.clock(line.at()) + "  " + source(line) + line.gist();
+                left -= text.length() + "| ``\n".length();
+                if (left < 0) {
+                    break;
+                }
+                rows.addFirst(Row.quote(text));
+            }
+        }
+        return rows;
+    }
+
+    private static String source(LogLine line) {
+        return line.source() == LogLine.Source.ETCD ? "" : line.source().name().toLowerCase(Locale.ROOT) + ": ";
+    }
+}

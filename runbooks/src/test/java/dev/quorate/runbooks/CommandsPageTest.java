@@ -1,0 +1,67 @@
+package dev.quorate.runbooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.command.CommandButton;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.Offer;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.plan.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Checks that docs/commands.md has every command of the grammar. `-Dgolden.write=true` writes them there.
+final class CommandsPageTest {
+    private static final Path PAGE = Path.of("../docs/commands.md");
+    private static final String START = "<!-- commands -->\n";
+    private static final String END = "<!-- end -->";
+    private static final String DECISIONS = "Votes and orders";
+
+    private final Grammar grammar = new Grammar(Runbooks.all());
+
+    @Test
+    void the_page_has_every_command() throws IOException {
+        var tables = Stream.of("Questions", "Plans", DECISIONS).map(this::table).collect(Collectors.joining());
+        var page = Files.readString(PAGE);
+        if (Boolean.getBoolean("golden.write")) {
+            Files.writeString(
+                    PAGE, page.substring(0, page.indexOf(START)) + START + tables + page.substring(page.indexOf(END)));
+        }
+        assertThat(Files.readString(PAGE)).contains(START + tables + END);
+        assertThat(grammar.offers()).allMatch(offer -> tables.contains("`" + offer.usage() + "`"));
+    }
+
+    private String table(String kind) {
+        return grammar.offers().stream()
+                .filter(offer -> offer.kind().equals(kind))
+                .map(offer -> "| `" + offer.usage() + "` | " + offer.summary() + " |\n")
+                .collect(Collectors.joining("", "## " + kind + "\n\n| say | for |\n|---|---|\n", "\n"));
+    }
+
+    @Test
+    void every_question_and_plan_can_be_a_button_and_no_vote_or_order() {
+        for (var offer : grammar.offers()) {
+            var command = filled(offer);
+            assertThat(grammar.parse(command)).as(command).isNotInstanceOf(ParsedCommand.NotUnderstood.class);
+            assertThat(CommandButton.of(command).isEmpty())
+                    .as(command)
+                    .isEqualTo(offer.kind().equals(DECISIONS));
+        }
+        assertThat(Stream.of("please approve 7f3a", "quorate stop", "stop.", "/abort", "Stop", "logs " + "a".repeat(92))
+                        .flatMap(text -> CommandButton.of(text).stream()))
+                .isEmpty();
+        assertThat(CommandButton.of("logs " + "a".repeat(91)).orElseThrow().label())
+                .hasSize(75);
+    }
+
+    private static String filled(Offer offer) {
+        return offer.sentence(offer.fields().stream()
+                .collect(Collectors.toMap(
+                        field -> field.name(),
+                        field -> field.kind() == Phrase.Kind.COMMAND ? "save snapshot" : "7f3a91c2")));
+    }
+}

@@ -1,0 +1,66 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.command.Colloquial;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.Known;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.command.RunWish;
+import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.Golden;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What people type, and what the bot makes of it. In a golden file each phrase is followed by indented lines with its
+/// meaning. To add one, write its line and rewrite the file. `\n` stands for a line break.
+final class PhrasesTest {
+    private static final ClusterName PROD = new ClusterName("prod-eu");
+    private static final Grammar GRAMMAR = new Grammar(Runbooks.all());
+    private static final Known KNOWN = new Known(
+            List.of(PROD),
+            IntStream.rangeClosed(1, 3)
+                    .mapToObj(n -> Known.Host.of(PROD, "10.0.1." + n, "10.0.1." + n, "node" + n, "8e9e05c52164694" + n))
+                    .toList(),
+            () -> false);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"phrases-of-first-use", "phrases-at-night", "phrases-pasted", "phrases-that-mislead"})
+    void each_phrase_keeps_its_meaning(String name) throws IOException {
+        var phrases = Files.readAllLines(Path.of("src/test/resources/golden/" + name + ".txt")).stream()
+                .filter(line -> !line.startsWith("    "))
+                .toList();
+        assertThat(phrases).hasSizeGreaterThan(20);
+        Golden.matches(
+                name,
+                phrases.stream()
+                        .map(phrase -> phrase + "\n    " + meaning(phrase.replace("\\n", "\n")))
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private static String meaning(String typed) {
+        return switch (new Colloquial(GRAMMAR, KNOWN)
+                .meaning(Colloquial.command(GRAMMAR, typed.replace('\n', ' ')), typed)) {
+            case ParsedCommand.Inquiry inquiry ->
+                "answers " + inquiry.question().phrase().head()
+                        + inquiry.member().map(member -> " " + member).orElse("");
+            case ParsedCommand.Question question ->
+                ("answers " + question.kind().name().toLowerCase(Locale.ROOT) + " " + question.word()).strip();
+            case ParsedCommand.Wanted wanted -> "ASKS FOR " + wanted.runbook();
+            case ParsedCommand.NotUnderstood no ->
+                RunWish.of(typed)
+                        .map(wish -> "advises on the open plans: " + wish)
+                        .orElse(no.refusal().why() + " " + no.refusal().instead()
+                                + (no.buttons().isEmpty() ? "" : " " + no.buttons()));
+            case ParsedCommand other -> "DECIDES " + other;
+        };
+    }
+}
