@@ -25,6 +25,7 @@ lay_licenses() {
   local doc=$tree/share/doc/quorate java
   cp "$root/LICENSE" "$doc/copyright"
   "$jdk/bin/java" "$root/deploy/packaging/package.d/Notices.java" "$tree"/lib/quorate/jars/*.jar >"$doc/THIRD-PARTY-NOTICES"
+  cp "$root/bot-core/src/main/resources/dev/quorate/core/picture/glyphs-license.txt" "$doc/license-of-inter"
   # Trove uses this license, but neither its jar nor its POM has the text.
   [[ ! -f /usr/share/common-licenses/LGPL-2.1 ]] || cp /usr/share/common-licenses/LGPL-2.1 "$doc/"
   ln -s ../../../lib/quorate/runtime/legal "$doc/licenses-of-java"

@@ -32,7 +32,7 @@ final class FallbackText {
             case Notice.Refused _ -> "I did not do what was asked.";
             case Notice.Timed(var answer, _) -> gist(answer);
             case Notice.Abridged(var whole, _) -> gist(whole);
-            case Notice.Broken _ -> "Something of mine broke.";
+            case Notice.Broken _ -> "I hit an internal error.";
             case Notice.CardShown _,
                     Notice.PlanPreviewed _,
                     Notice.HostLines _,

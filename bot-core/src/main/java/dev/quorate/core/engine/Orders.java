@@ -188,7 +188,7 @@ final class Orders {
         return fits
                 ? Optional.empty()
                 : Optional.of(no(
-                        "The run is " + run.state().word() + ", so `" + word(order) + "` does not apply.",
+                        "The run is " + run.word() + ", so `" + word(order) + "` does not apply.",
                         run.choices().isEmpty()
                                 ? run.state() == RunState.RUNNING ? "Say `stop` first." : "Ask `status`."
                                 : "Say `" + String.join("` or `", run.choices()) + "`."));

@@ -73,12 +73,11 @@ record CardFacts(Card card) {
 
     private List<Row> waiting() {
         var rows = new ArrayList<Row>();
-        remark(Plan.MILDER)
-                .ifPresent(cure -> rows.add(new Row("Milder cure", Line.of("").andMarked(cure))));
+        remark(Plan.MILDER).ifPresent(cure -> rows.add(new Row("Milder cure", Line.prose(cure))));
         loss("will be").ifPresent(rows::add);
         rows.add(why(remark(Plan.CAUSE)));
         rows.addAll(risk());
-        remark(READY).ifPresent(ready -> rows.add(new Row("Ready", Line.of("").andMarked(ready))));
+        remark(READY).ifPresent(ready -> rows.add(new Row("Ready", Line.prose(ready))));
         rows.addAll(votes());
         return rows;
     }
@@ -106,7 +105,7 @@ record CardFacts(Card card) {
             var onward = card.state() == RunState.STOPPED
                     ? "`resume` goes on with the next step. "
                     : "`retry` looks again and repeats the step if needed. ";
-            rows.add(new Row("Choose", Line.of("").andMarked(onward + card.now().abort())));
+            rows.add(new Row("Choose", Line.prose(onward + card.now().abort())));
         }
         rows.add(why(Optional.empty()));
         rows.addAll(votes());
@@ -160,8 +159,7 @@ record CardFacts(Card card) {
         var asker = card.request().asker();
         return new Row(
                 "Why",
-                Line.of("")
-                        .andMarked(cause.map(text -> text + (text.endsWith(".") ? " " : ". "))
+                Line.prose(cause.map(text -> text + (text.endsWith(".") ? " " : ". "))
                                 .orElse(""))
                         .and(plan().ask()
                                 .reason()
@@ -188,7 +186,7 @@ record CardFacts(Card card) {
                         Line.of("")
                                 .andTime(card.updated())
                                 .and(" ")
-                                .andMarked(card.last().replace(card.now().abort(), ""))));
+                                .and(Line.prose(card.last().replace(card.now().abort(), "")))));
     }
 
     private List<Row> votes() {

@@ -159,7 +159,7 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
     }
 
     private static Detail remark(String label, String text) {
-        return new Detail(new Row(label, Line.of("").andMarked(text)), List.of());
+        return new Detail(new Row(label, Line.prose(text)), List.of());
     }
 
     private static boolean isWarning(String remark) {
@@ -170,8 +170,7 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
     private static boolean isAmong(List<Row> facts, String remark) {
         return Stream.of(Plan.MILDER, Plan.CAUSE, CardFacts.READY)
                 .filter(remark::startsWith)
-                .map(prefix ->
-                        Line.of("").andMarked(remark.substring(prefix.length())).plain())
+                .map(prefix -> Line.prose(remark.substring(prefix.length())).plain())
                 .anyMatch(text ->
                         facts.stream().anyMatch(row -> row.line().plain().contains(text)));
     }

@@ -74,7 +74,7 @@ public final class Choices {
         if (id == ButtonId.ABORT) {
             return card.now().abort().isEmpty()
                     ? "What has a way back is taken back; nothing else is begun."
-                    : card.now().abort().replace("`", "");
+                    : card.now().abort().replace("`", "").replace('\n', ' ');
         }
         var stakes = new Stakes(card.request().plan());
         return stakes.loss("will be").map(loss -> loss + " ").orElse("") + stakes.undoing();

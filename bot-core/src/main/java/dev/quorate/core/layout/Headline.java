@@ -19,8 +19,8 @@ public final class Headline {
     /// Returns the text for a phone's lock screen: cluster, state and action within the first 60 characters.
     public static String brief(Card card) {
         var cluster = card.request().plan().ask().cluster().value();
-        return Escaped.cut(cluster, CLUSTER) + " "
-                + (card.state() == RunState.DENIED ? card.word() : word(card.state())) + ": " + action(card) + ".";
+        return Escaped.cut(cluster, CLUSTER) + " " + (card.state().over() ? card.word() : word(card.state())) + ": "
+                + action(card) + ".";
     }
 
     /// Returns the title without the cluster's name, which is shown next to it.
@@ -30,7 +30,7 @@ public final class Headline {
         return title.endsWith(end) ? title.substring(0, title.length() - end.length()) : title;
     }
 
-    static String capital(String text) {
+    public static String capital(String text) {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
@@ -57,7 +57,7 @@ public final class Headline {
             case NEEDS_PERSON -> "Needs a person at " + step(card);
             case STOPPED -> "Stopped before " + step(card);
             case DONE -> "Done";
-            case FAILED -> card.mark().isBack() ? "Failed and given up" : "Failed at " + step(card);
+            case FAILED -> card.mark().isBack() ? "Aborted" : "Failed at " + step(card);
             case DENIED ->
                 Vote.denial(card.votes()).map(no -> "Denied by " + no.person()).orElse("Withdrawn");
             case EXPIRED -> "Expired";

@@ -38,6 +38,11 @@ public record Line(List<Span> spans) {
         return new Line(List.of()).with(text, Style.BOLD);
     }
 
+    /// Returns sentences of ours as one line, with their commands as code.
+    static Line prose(String text) {
+        return of("").andMarked(text.replace('\n', ' '));
+    }
+
     public Line and(String text) {
         return with(text, Style.PLAIN);
     }

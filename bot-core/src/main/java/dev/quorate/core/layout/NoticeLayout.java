@@ -111,7 +111,7 @@ public final class NoticeLayout {
 
     /// The notice's state stands out where its text begins with it.
     private static Line headed(String text, RunState state) {
-        return Stream.of(state.word(), Headline.word(state), "withdrawn")
+        return Stream.of(state.word(), Headline.word(state), "withdrawn", "aborted")
                 .map(word -> word + ":")
                 .filter(text::startsWith)
                 .findFirst()

@@ -56,6 +56,9 @@ public record Card(
 
     /// Returns the state as people read it.
     public String word() {
+        if (state == RunState.FAILED && mark.isBack()) {
+            return "aborted";
+        }
         return state == RunState.DENIED && Vote.denial(votes).isEmpty() ? "withdrawn" : state.word();
     }
 

@@ -15,7 +15,7 @@ final class AltText {
     static String of(Timeline story) {
         var words = new StringBuilder("Quorum of " + story.plan().ask().cluster() + " through run "
                 + story.progress().run() + ", plan " + story.plan().digest().brief() + ", "
-                + story.progress().state().word() + ".");
+                + story.progress().word() + ".");
         for (var column : story.columns()) {
             var sentence = " " + sentence(story, column);
             if (words.length() + sentence.length() > LONGEST - 21) {
@@ -50,7 +50,7 @@ final class AltText {
         for (var cell : List.of(Cell.DOWN, Cell.LEARNER, Cell.LEARNER_DOWN)) {
             var who = IntStream.range(0, story.rows().size())
                     .filter(row -> column.cells().get(row) == cell)
-                    .mapToObj(row -> story.rows().get(row).where())
+                    .mapToObj(row -> story.rows().get(row))
                     .collect(Collectors.joining(" and "));
             if (!who.isEmpty()) {
                 named.add(who + " " + cell.words());

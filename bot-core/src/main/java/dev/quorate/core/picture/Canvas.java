@@ -2,21 +2,22 @@ package dev.quorate.core.picture;
 
 import java.util.Arrays;
 
-/// A grayscale bitmap, from 0 (black) to 255 (white). It draws only rectangles and glyphs, so that the same drawing
-/// gives the same pixels on every machine.
+/// A bitmap with colors as `0xRRGGBB`. It computes with integers only, so that the same drawing gives the same pixels
+/// on every machine.
 final class Canvas {
-    static final int BLACK = 0;
-    static final int WHITE = 255;
-    private final Glyphs glyphs = Glyphs.bundled();
+    static final int WHITE = 0xffffff;
+
+    private static final int OPAQUE = 255;
+
     private final int width;
     private final int height;
-    private final byte[] dots;
+    private final int[] dots;
 
     Canvas(int width, int height) {
         this.width = width;
         this.height = height;
-        dots = new byte[width * height];
-        Arrays.fill(dots, (byte) WHITE);
+        dots = new int[width * height];
+        Arrays.fill(dots, WHITE);
     }
 
     int width() {
@@ -28,47 +29,65 @@ final class Canvas {
     }
 
     int dot(int x, int y) {
-        return dots[y * width + x] & 0xff;
+        return dots[y * width + x];
     }
 
-    void ink(int x, int y, int gray) {
-        if (x >= 0 && y >= 0 && x < width && y < height) {
-            dots[y * width + x] = (byte) gray;
-        }
-    }
-
-    void fill(int x, int y, int wide, int high, int gray) {
+    void fill(int x, int y, int wide, int high, int color) {
         for (var row = y; row < y + high; row++) {
             for (var column = x; column < x + wide; column++) {
-                ink(column, row, gray);
+                blend(column, row, color, OPAQUE);
             }
         }
     }
 
-    void frame(int x, int y, int wide, int high, int thick, int gray) {
-        fill(x, y, wide, thick, gray);
-        fill(x, y + high - thick, wide, thick, gray);
-        fill(x, y, thick, high, gray);
-        fill(x + wide - thick, y, thick, high, gray);
-    }
-
-    void text(int x, int y, String text, int scale, int gray) {
-        for (var at = 0; at < text.length(); at++) {
-            glyph(x + at * (Glyphs.WIDTH + 1) * scale, y, text.charAt(at), scale, gray);
+    /// Fills a rectangle with rounded corners.
+    void box(int x, int y, int wide, int high, Paint paint) {
+        var radius = Math.min(8, wide / 2);
+        for (var row = 0; row < high; row++) {
+            for (var column = 0; column < wide; column++) {
+                var cover = corner(Math.min(column, wide - 1 - column), Math.min(row, high - 1 - row), radius);
+                blend(x + column, y + row, paint.color(x + column, y + row), cover);
+            }
         }
     }
 
-    static int textWidth(String text, int scale) {
-        return text.isEmpty() ? 0 : text.length() * (Glyphs.WIDTH + 1) * scale - scale;
-    }
-
-    private void glyph(int x, int y, char character, int scale, int gray) {
-        for (var row = 0; row < Glyphs.HEIGHT; row++) {
-            for (var column = 0; column < Glyphs.WIDTH; column++) {
-                if (glyphs.isInked(character, column, row)) {
-                    fill(x + column * scale, y + row * scale, scale, scale, gray);
+    /// `y` is the top of the line.
+    void text(int x, int y, String text, Glyphs glyphs, int color) {
+        var pen = x;
+        for (var character : text.codePoints().toArray()) {
+            var glyph = glyphs.of(character);
+            for (var row = 0; row < glyphs.height(); row++) {
+                for (var column = 0; column < glyph.width; column++) {
+                    blend(pen + glyph.left + column, y + row, color, glyph.cover(column, row));
                 }
             }
+            pen += glyph.advance;
         }
+    }
+
+    /// Returns how much of a pixel is inside the corner, from sixteen samples. `x` and `y` count from the corner.
+    private static int corner(int x, int y, int radius) {
+        if (x >= radius || y >= radius) {
+            return OPAQUE;
+        }
+        var inside = 0;
+        for (var sample = 0; sample < 16; sample++) {
+            var across = 8 * (radius - x) - 2 * (sample % 4) - 1;
+            var down = 8 * (radius - y) - 2 * (sample / 4) - 1;
+            inside += across * across + down * down <= 64 * radius * radius ? 1 : 0;
+        }
+        return OPAQUE * inside / 16;
+    }
+
+    private void blend(int x, int y, int color, int cover) {
+        if (x < 0 || y < 0 || x >= width || y >= height) {
+            return;
+        }
+        var mixed = 0;
+        for (var shift = 0; shift <= 16; shift += 8) {
+            var under = (dot(x, y) >> shift) & 0xff;
+            mixed |= (under + (((color >> shift) & 0xff) - under) * cover / OPAQUE) << shift;
+        }
+        dots[y * width + x] = mixed;
     }
 }

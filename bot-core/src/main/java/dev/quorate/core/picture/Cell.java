@@ -1,23 +1,25 @@
 package dev.quorate.core.picture;
 
-/// The state of a member at one moment. Each has its own description, label and pattern; none needs color.
+/// The state of a member at one moment. Each has its own description, label and paint.
 enum Cell {
     /// A voter that is proven healthy.
-    HEALTHY("healthy voter", "OK"),
-    DOWN("down voter", "DOWN"),
-    LEARNER("healthy learner, no vote", "LEARN"),
-    LEARNER_DOWN("down learner, no vote", "L DOWN"),
+    HEALTHY("healthy voter", "up", Paint.GOOD),
+    DOWN("down voter", "down", Paint.BAD),
+    LEARNER("healthy learner, no vote", "learner", Paint.STRIPED),
+    LEARNER_DOWN("down learner, no vote", "learner, down", Paint.CHECKERED),
     /// The host is not in the list of members.
-    ABSENT("not a member", "-"),
+    ABSENT("not a member", "no member", Paint.EMPTY),
     /// Nobody could read the list from a quorum.
-    UNSEEN("not to be seen", "?");
+    UNSEEN("not to be seen", "unknown", Paint.DOTTED);
 
     private final String words;
     private final String label;
+    private final Paint paint;
 
-    Cell(String words, String label) {
+    Cell(String words, String label, Paint paint) {
         this.words = words;
         this.label = label;
+        this.paint = paint;
     }
 
     String words() {
@@ -28,20 +30,7 @@ enum Cell {
         return label;
     }
 
-    /// Whether the label is drawn on a dark background.
-    boolean dark() {
-        return this == DOWN;
-    }
-
-    /// Returns the gray value of one pixel of the pattern.
-    int gray(int x, int y) {
-        return switch (this) {
-            case HEALTHY -> 225;
-            case DOWN -> 40;
-            case LEARNER -> (x + y) % 8 < 2 ? 150 : Canvas.WHITE;
-            case LEARNER_DOWN -> (x + y) % 8 < 3 ? 90 : Canvas.WHITE;
-            case ABSENT -> Canvas.WHITE;
-            case UNSEEN -> x % 6 == 0 && y % 6 == 0 ? 90 : Canvas.WHITE;
-        };
+    Paint paint() {
+        return paint;
     }
 }

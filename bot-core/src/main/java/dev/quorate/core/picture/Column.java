@@ -1,13 +1,12 @@
 package dev.quorate.core.picture;
 
 import dev.quorate.core.cluster.Quorum;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Consecutive moments with the same state: the first and last step, the time of the first, and the state. The state
+/// Consecutive moments with the same state: the first and last step and the state. The state
 /// before the first step has its own column.
-record Column(int first, int last, Instant at, List<Cell> cells, Quorum quorum) {
+record Column(int first, int last, List<Cell> cells, Quorum quorum) {
     Column {
         cells = List.copyOf(cells);
     }
@@ -25,22 +24,9 @@ record Column(int first, int last, Instant at, List<Cell> cells, Quorum quorum) 
         return columns;
     }
 
-    /// `start`, `3`, `4-9`, or `undo 3`.
-    String label() {
-        if (first == 0) {
-            return "start";
-        }
-        var steps = Math.abs(first) + (first == last ? "" : "-" + Math.abs(last));
-        return first < 0 ? "undo " + steps : steps;
-    }
-
     private static Column of(Moment moment, List<String> members) {
         return new Column(
-                moment.step(),
-                moment.step(),
-                moment.at(),
-                members.stream().map(moment::cell).toList(),
-                moment.quorum());
+                moment.step(), moment.step(), members.stream().map(moment::cell).toList(), moment.quorum());
     }
 
     private boolean isAs(Column next) {
@@ -50,6 +36,6 @@ record Column(int first, int last, Instant at, List<Cell> cells, Quorum quorum) 
     }
 
     private Column to(int step) {
-        return new Column(first, step, at, cells, quorum);
+        return new Column(first, step, cells, quorum);
     }
 }

@@ -1,38 +1,91 @@
 package dev.quorate.core.picture;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
 
-/// The printable ASCII characters, five pixels wide and eight high. `glyphs.txt` draws them in bands of sixteen, with
-/// a caption above each band. Any other character is drawn as a question mark.
+/// The printable ASCII characters in one size, as gray levels. `deploy/tools/DrawGlyphs.java` drew them from the font
+/// Inter and describes the file; `glyphs-license.txt` has the font's license. Any other character is a question mark.
 final class Glyphs {
-    static final int WIDTH = 5;
-    static final int HEIGHT = 8;
-    private static final int BAND = 16;
-    private final List<String> lines;
+    private static final char FIRST = ' ';
+    private static final char LAST = '~';
 
-    private Glyphs(List<String> lines) {
-        this.lines = lines;
-    }
+    /// `ink` has one byte for each pixel, row by row. `left` is where it begins, seen from the pen.
+    static final class Glyph {
+        final int advance;
+        final int left;
+        final int width;
+        private final byte[] ink;
 
-    static Glyphs bundled() {
-        try (var file = Glyphs.class.getResourceAsStream("glyphs.txt")) {
-            if (file == null) {
-                throw new IllegalStateException("glyphs.txt is not in the jar");
-            }
-            return new Glyphs(new String(file.readAllBytes(), StandardCharsets.US_ASCII)
-                    .lines()
-                    .toList());
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read glyphs.txt", e);
+        private Glyph(DataInputStream file, int height) throws IOException {
+            advance = file.readUnsignedByte();
+            left = file.readByte();
+            width = file.readUnsignedByte();
+            ink = new byte[width * height];
+            file.readFully(ink);
+        }
+
+        /// Returns how much of the pixel the letter covers, from 0 to 255.
+        int cover(int x, int y) {
+            return ink[y * width + x] & 0xff;
         }
     }
 
-    boolean isInked(char character, int x, int y) {
-        var index = (character > ' ' && character <= '~' ? character : character == ' ' ? ' ' : '?') - ' ';
-        var line = lines.get(index / BAND * (HEIGHT + 1) + 1 + y);
-        return line.charAt(index % BAND * (WIDTH + 1) + x) == '#';
+    private final int height;
+    private final List<Glyph> glyphs = new ArrayList<>();
+
+    private Glyphs(DataInputStream file) throws IOException {
+        height = file.readUnsignedByte();
+        for (var character = FIRST; character <= LAST; character++) {
+            glyphs.add(new Glyph(file, height));
+        }
+    }
+
+    static Glyphs text() {
+        return bundled("glyphs-text.gz");
+    }
+
+    static Glyphs title() {
+        return bundled("glyphs-title.gz");
+    }
+
+    private static Glyphs bundled(String name) {
+        try (var file = Glyphs.class.getResourceAsStream(name)) {
+            if (file == null) {
+                throw new IllegalStateException(name + " is not in the jar");
+            }
+            try (var unpacked = new DataInputStream(new GZIPInputStream(file))) {
+                return new Glyphs(unpacked);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + name, e);
+        }
+    }
+
+    int height() {
+        return height;
+    }
+
+    Glyph of(int character) {
+        return glyphs.get((character >= FIRST && character <= LAST ? character : '?') - FIRST);
+    }
+
+    int width(String text) {
+        return text.codePoints().map(character -> of(character).advance).sum();
+    }
+
+    /// Shortens the text until it is at most so wide, and marks the cut.
+    String within(String text, int most) {
+        if (width(text) <= most) {
+            return text;
+        }
+        var end = 0;
+        while (width(text.substring(0, end + 1) + "...") <= most) {
+            end++;
+        }
+        return text.substring(0, end) + "...";
     }
 }

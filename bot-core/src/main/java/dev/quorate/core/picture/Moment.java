@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Quorum;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What was seen at one moment of a run.
 ///
@@ -29,26 +30,38 @@ record Moment(int step, Instant at, Fingerprint seen, Quorum quorum) {
         return seen.facts().keySet().stream().anyMatch(key -> key.startsWith(MEMBER));
     }
 
-    List<String> members() {
+    /// Returns the host and port of each member's first peer URL.
+    List<String> places() {
+        return members().map(this::where).toList();
+    }
+
+    /// A member that replaces another one has its place.
+    Cell cell(String place) {
+        return members()
+                .filter(member -> where(member).equals(place))
+                .findFirst()
+                .map(this::state)
+                .orElse(isClear() ? Cell.ABSENT : Cell.UNSEEN);
+    }
+
+    /// Extracts `10.0.1.2:2380` from `[http://10.0.1.2:2380, ...] voter`.
+    static String place(String urls) {
+        return urls.replaceFirst("^.*?://", "").replaceFirst("(,.*|] \\w+)$", "");
+    }
+
+    private Stream<String> members() {
         return seen.facts().keySet().stream()
                 .filter(key -> key.startsWith(MEMBER))
-                .map(key -> key.substring(MEMBER.length()))
-                .toList();
+                .map(key -> key.substring(MEMBER.length()));
     }
 
-    /// Returns a member's peer URLs from the member list, or an empty string if it is not listed.
-    String where(String member) {
-        var fact = seen.facts().getOrDefault(MEMBER + member, "");
-        return fact.contains(" ") ? fact.substring(0, fact.lastIndexOf(' ')) : fact;
+    private String where(String member) {
+        return place(seen.facts().getOrDefault(MEMBER + member, ""));
     }
 
-    Cell cell(String member) {
-        var fact = seen.facts().get(MEMBER + member);
-        if (fact == null) {
-            return isClear() ? Cell.ABSENT : Cell.UNSEEN;
-        }
+    private Cell state(String member) {
         var healthy = "healthy".equals(seen.facts().get("health/" + member));
-        if (fact.endsWith(" learner")) {
+        if (seen.facts().getOrDefault(MEMBER + member, "").endsWith(" learner")) {
             return healthy ? Cell.LEARNER : Cell.LEARNER_DOWN;
         }
         return healthy ? Cell.HEALTHY : Cell.DOWN;

@@ -6,11 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
-/// Encodes a canvas as an 8-bit grayscale PNG (W3C PNG, third edition): signature, header, one data chunk, end.
+/// Encodes a canvas as an PNG with 8 bits for each color (W3C PNG, third edition): signature, header, one data chunk,
+/// end.
 final class Png {
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'N', 'G', '\r', '\n', 0x1a, '\n'};
     private static final int BITS = 8;
-    private static final int GRAY = 0;
+    private static final int TRUE_COLOR = 2;
 
     private Png() {}
 
@@ -28,24 +29,25 @@ final class Png {
                 .putInt(canvas.width())
                 .putInt(canvas.height())
                 .put((byte) BITS)
-                .put((byte) GRAY)
+                .put((byte) TRUE_COLOR)
                 .array();
     }
 
     /// Each row begins with its filter, which is none.
     private static byte[] rows(Canvas canvas) {
-        var rows = ByteBuffer.allocate(canvas.height() * (canvas.width() + 1));
+        var rows = ByteBuffer.allocate(canvas.height() * (3 * canvas.width() + 1));
         for (var y = 0; y < canvas.height(); y++) {
             rows.put((byte) 0);
             for (var x = 0; x < canvas.width(); x++) {
-                rows.put((byte) canvas.dot(x, y));
+                var dot = canvas.dot(x, y);
+                rows.put((byte) (dot >> 16)).putShort((short) dot);
             }
         }
         return rows.array();
     }
 
     private static byte[] deflated(byte[] rows) {
-        try (var deflater = new Deflater(Deflater.BEST_COMPRESSION)) {
+        try (var deflater = new Deflater(Deflater.DEFAULT_COMPRESSION)) {
             deflater.setInput(rows);
             deflater.finish();
             var out = new ByteArrayOutputStream();

@@ -1,22 +1,50 @@
 package dev.quorate.core.picture;
 
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.layout.Headline;
+import dev.quorate.core.layout.Phase;
+import dev.quorate.core.layout.Times;
+import dev.quorate.core.picture.Lane.Stretch;
 import dev.quorate.core.run.Entry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/// Draws the quorum over the course of a run: a row for each member that was ever listed, and a column for each
-/// change. Below each column are the number of voters, how many were healthy, and how many more could fail. It uses
-/// gray patterns and words, so it is readable on a phone and by color-blind people.
+/// Draws a run over time: a lane for its phases, one for each member, and one for the failures that the cluster could
+/// take. Each lane begins with the state before the run and ends with the state after it. Words and patterns say what
+/// the colors say, and the letters are large enough for the picture to be shown 360 pixels wide.
 ///
 /// The same entries give the same pixels on every machine, with or without fonts or a display.
 public final class QuorumPicture {
-    private static final int MARGIN = 28;
-    private static final int ACROSS = 8;
-    private static final int HEAD = 104;
-    private static final int LEGEND = 2 * 72 + 20;
-    private static final int ACROSS_LEGEND = 3;
+    static final int WIDTH = 840;
+    static final int MARGIN = 28;
+    static final int HEAD = 116;
+    static final int LANE = 92;
+    static final int NAME = 36;
 
-    private QuorumPicture() {}
+    private static final int BAR = 46;
+    private static final int GAP = 3;
+    private static final int EDGE = 64;
+    private static final int AXIS = 56;
+    private static final int LEGEND = 44;
+    private static final int ACROSS = 3;
+    private static final int INK = 0x1b1f24;
+    private static final int FAINT = 0x565e66;
+    private static final int RULE = 0xc4cad0;
+
+    private final Glyphs text = Glyphs.text();
+    private final Timeline story;
+    private final TimeAxis axis;
+    private final int[] xs;
+
+    private QuorumPicture(Timeline story) {
+        this.story = story;
+        var moments = story.moments();
+        axis = TimeAxis.of(moments.getFirst().at(), story.progress().updated(), MARGIN + EDGE, WIDTH - MARGIN - EDGE);
+        xs = Lane.spread(moments, at -> !state(story, at).equals(state(story, at - 1)), axis);
+    }
 
     /// `entries` are those of one run, from its proposal on.
     public static Image of(List<Entry> entries) {
@@ -28,49 +56,123 @@ public final class QuorumPicture {
     }
 
     static Canvas drawn(Timeline story) {
-        var parts = parts(story.columns());
-        var high = Panel.height(story.rows().size());
-        var canvas = new Canvas(
-                2 * MARGIN + Panel.NAMES + ACROSS * Panel.WIDE, 2 * MARGIN + HEAD + parts.size() * high + LEGEND);
-        head(canvas, story);
-        for (var part = 0; part < parts.size(); part++) {
-            new Panel(parts.get(part), story.rows(), MARGIN, MARGIN + HEAD + part * high).draw(canvas);
+        return new QuorumPicture(story).draw();
+    }
+
+    private static List<Cell> state(Timeline story, int moment) {
+        return story.rows().stream().map(story.moments().get(moment)::cell).toList();
+    }
+
+    private Canvas draw() {
+        var lanes = new ArrayList<>(List.of(phases()));
+        story.rows().forEach(place -> lanes.add(member(place)));
+        lanes.add(
+                lane("Failures that the cluster can take", (from, to, moment) -> tolerance(from, to, moment.quorum())));
+        var legend = story.columns().stream()
+                .flatMap(column -> column.cells().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        var bottom = MARGIN + HEAD + lanes.size() * LANE;
+        var canvas = new Canvas(WIDTH, bottom + AXIS + Math.ceilDiv(legend.size(), ACROSS) * LEGEND + MARGIN);
+        head(canvas);
+        for (var at = 0; at < lanes.size(); at++) {
+            draw(canvas, lanes.get(at), MARGIN + HEAD + at * LANE);
         }
-        legend(canvas, MARGIN + HEAD + parts.size() * high);
+        axis(canvas, bottom);
+        for (var at = 0; at < legend.size(); at++) {
+            var left = MARGIN + at % ACROSS * ((WIDTH - 2 * MARGIN) / ACROSS);
+            var top = bottom + AXIS + 10 + at / ACROSS * LEGEND;
+            canvas.box(left, top, 48, text.height(), legend.get(at).paint());
+            canvas.text(left + 58, top, legend.get(at).label(), text, INK);
+        }
         return canvas;
     }
 
-    private static void head(Canvas canvas, Timeline story) {
-        var plan = story.plan();
-        var remaining = (canvas.width() - 2 * MARGIN) / (6 * 3);
-        canvas.text(MARGIN, MARGIN, within(plan.title(), remaining), 3, Canvas.BLACK);
-        var about = "run " + story.progress().run() + ", plan " + plan.digest().brief() + ", "
-                + story.progress().state().word();
-        canvas.text(MARGIN, MARGIN + 38, about, 2, Canvas.BLACK);
-        canvas.text(
-                MARGIN, MARGIN + 62, "cluster " + within(plan.ask().cluster().value(), 80), 2, Canvas.BLACK);
+    private void head(Canvas canvas) {
+        var title = Glyphs.title();
+        var progress = story.progress();
+        var room = WIDTH - 2 * MARGIN;
+        canvas.text(MARGIN, MARGIN, title.within(Headline.capital(story.plan().title()), room), title, INK);
+        var about = Headline.capital(progress.word()) + " after "
+                + Times.words(Duration.between(axis.from(), progress.updated())) + ", begun " + Utc.clock(axis.from());
+        canvas.text(MARGIN, MARGIN + title.height() + 6, text.within(about, room), text, FAINT);
     }
 
-    private static void legend(Canvas canvas, int top) {
-        var cells = Cell.values();
-        var wide = (canvas.width() - 2 * MARGIN) / ACROSS_LEGEND;
-        for (var at = 0; at < cells.length; at++) {
-            var left = MARGIN + at % ACROSS_LEGEND * wide;
-            var high = top + 20 + at / ACROSS_LEGEND * 72;
-            Panel.cell(canvas, cells[at], left, high);
-            canvas.text(left + Panel.WIDE + 8, high + 22, cells[at].words(), 2, Canvas.BLACK);
+    private void draw(Canvas canvas, Lane lane, int top) {
+        canvas.text(MARGIN, top, text.within(lane.name(), WIDTH - 2 * MARGIN), text, INK);
+        for (var stretch : lane.stretches()) {
+            var wide = Math.max(1, stretch.to() - stretch.from() - GAP);
+            canvas.box(stretch.from(), top + NAME, wide, BAR, stretch.paint());
+            stretch.labels().stream()
+                    .filter(label -> text.width(label) + 6 <= wide)
+                    .findFirst()
+                    .ifPresent(label -> canvas.text(
+                            stretch.from() + (wide - text.width(label)) / 2,
+                            top + NAME + (BAR - text.height()) / 2,
+                            label,
+                            text,
+                            stretch.paint().ink()));
         }
     }
 
-    private static List<List<Column>> parts(List<Column> columns) {
-        var parts = new ArrayList<List<Column>>();
-        for (var from = 0; from < columns.size(); from += ACROSS) {
-            parts.add(columns.subList(from, Math.min(columns.size(), from + ACROSS)));
+    private void axis(Canvas canvas, int top) {
+        canvas.fill(axis.left(), top, axis.right() - axis.left(), 2, RULE);
+        for (var tick : axis.ticks()) {
+            canvas.fill(tick.x() - 1, top, 2, 10, FAINT);
+            canvas.text(tick.x() - text.width(tick.label()) / 2, top + 12, tick.label(), text, FAINT);
         }
-        return parts;
     }
 
-    private static String within(String text, int most) {
-        return text.length() <= most ? text : text.substring(0, most - 2) + "..";
+    /// A step lasts from the proof of the one before to its own.
+    private Lane phases() {
+        var phases = Phase.of(story.plan());
+        var stretches = new ArrayList<Stretch>();
+        for (var at = 1; at < xs.length; at++) {
+            var step = story.moments().get(at).step();
+            var labels = phases.stream()
+                    .filter(phase -> phase.has(step))
+                    .findFirst()
+                    .map(phase -> List.of(phase.title(), phase.name(), phase.first() + "-" + phase.last()))
+                    .orElse(List.of("Undo"));
+            stretches.add(new Stretch(xs[at - 1], xs[at], step < 0 ? Paint.WARNING : Paint.PHASE, labels));
+        }
+        return Lane.of("Phases", stretches);
+    }
+
+    private Lane member(String place) {
+        var host = place.replaceFirst(":\\d+$", "");
+        var isAlone = story.rows().stream()
+                        .filter(other -> other.startsWith(host + ":"))
+                        .count()
+                == 1;
+        return lane(isAlone ? host : place, (from, to, moment) -> {
+            var cell = moment.cell(place);
+            return new Stretch(from, to, cell.paint(), List.of(cell.label()));
+        });
+    }
+
+    private static Stretch tolerance(int from, int to, Quorum quorum) {
+        if (!quorum.holds()) {
+            return new Stretch(from, to, Paint.BAD, List.of("no quorum", "lost"));
+        }
+        var spare = quorum.failureTolerance();
+        return new Stretch(from, to, spare == 0 ? Paint.WARNING : Paint.GOOD, List.of("can lose " + spare, "" + spare));
+    }
+
+    private interface Painter {
+        Stretch of(int from, int to, Moment moment);
+    }
+
+    /// What a look saw holds until the next look.
+    private Lane lane(String name, Painter painter) {
+        return Lane.of(
+                name,
+                IntStream.range(0, xs.length)
+                        .mapToObj(at -> painter.of(
+                                at == 0 ? MARGIN : xs[at],
+                                at == xs.length - 1 ? WIDTH - MARGIN + GAP : xs[at + 1],
+                                story.moments().get(at)))
+                        .toList());
     }
 }

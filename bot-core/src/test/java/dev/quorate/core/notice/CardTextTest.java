@@ -28,7 +28,7 @@ class CardTextTest {
              5 Add a learner                                              2/2/2            undo: remove it again
              6 Write the drop-in                                          2/2/2            undo: delete it
              7 Wait until the learner has caught up                       2/2/2            undo: nothing to undo
-            ! while steps 1 to 7 run, losing 10.0.1.1 or 10.0.1.3 loses the cluster
+            ! during steps 1 to 7, losing 10.0.1.1 or 10.0.1.3 stops the cluster
             ! it is down: connection refused\
             """);
     }
@@ -42,7 +42,7 @@ class CardTextTest {
                          before: nothing else has changed
                          $ etcdctl --endpoints=http://10.0.1.1:2379 member remove a1b2c3d4e5f60002
                          $ etcdctl --endpoints=http://10.0.1.1:2379 member list
-                         after (within 30 s): member a1b2c3d4e5f60002 is not in the list
+                         after (within 30 s): the member is removed
                     """, """
                          $ ssh 10.0.1.2 sudo install -D -m 0644 /dev/stdin /run/zz-quorate.conf <<'END'
                            [Service]

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 
@@ -43,8 +44,6 @@ import org.junit.jupiter.api.Test;
 final class QuorumPictureTest {
     private static final RunId RUN = new RunId("20261122-021140-7f3a91c2");
     private static final Instant AT = Instant.parse("2026-11-22T02:11:40Z");
-    private static final int MARGIN = 28;
-    private static final int FIRST_ROW = MARGIN + 104 + 64;
 
     @Test
     void the_file_is_a_png_with_the_dots_that_were_drawn() throws IOException {
@@ -55,11 +54,9 @@ final class QuorumPictureTest {
         var drawn = QuorumPicture.drawn(Timeline.of(replaced()));
         assertThat(read.getWidth()).isEqualTo(drawn.width());
         assertThat(read.getHeight()).isEqualTo(drawn.height());
-        for (var y = 0; y < drawn.height(); y++) {
-            for (var x = 0; x < drawn.width(); x++) {
-                assertThat(read.getRaster().getSample(x, y, 0)).isEqualTo(drawn.dot(x, y));
-            }
-        }
+        assertThat(IntStream.range(0, drawn.height()))
+                .allMatch(y -> IntStream.range(0, drawn.width())
+                        .allMatch(x -> (read.getRGB(x, y) & 0xffffff) == drawn.dot(x, y)));
         assertThat(picture.fileName()).isEqualTo("quorum-" + RUN + ".png");
     }
 
@@ -71,22 +68,42 @@ final class QuorumPictureTest {
     }
 
     @Test
-    void moments_at_which_nothing_differed_share_a_column() {
-        var labels =
-                Timeline.of(replaced()).columns().stream().map(Column::label).toList();
-        assertThat(labels).containsExactly("start", "1-2", "3", "4", "5-6", "7-8");
+    void a_replaced_member_keeps_its_lane_and_each_state_stands_at_its_time() {
+        var canvas = QuorumPicture.drawn(Timeline.of(replaced()));
+        var y = QuorumPicture.MARGIN + QuorumPicture.HEAD + 2 * QuorumPicture.LANE + QuorumPicture.NAME + 1;
+        var axis = TimeAxis.of(AT.plusSeconds(7), AT.plusSeconds(70), 92, QuorumPicture.WIDTH - 92);
+        Map.of(20, Cell.DOWN, 31, Cell.ABSENT, 38, Cell.LEARNER_DOWN, 49, Cell.LEARNER, 66, Cell.HEALTHY)
+                .forEach((second, cell) -> {
+                    var x = axis.x(AT.plusSeconds(second));
+                    assertThat(canvas.dot(x, y))
+                            .as("%s", cell)
+                            .isEqualTo(cell.paint().color(x, y));
+                });
     }
 
     @Test
-    void each_member_has_the_pattern_of_what_it_was() {
-        var canvas = QuorumPicture.drawn(Timeline.of(replaced()));
-        assertPattern(canvas, 1, 0, Cell.HEALTHY);
-        assertPattern(canvas, 1, 1, Cell.DOWN);
-        assertPattern(canvas, 2, 1, Cell.ABSENT);
-        assertPattern(canvas, 1, 3, Cell.ABSENT);
-        assertPattern(canvas, 3, 3, Cell.LEARNER_DOWN);
-        assertPattern(canvas, 4, 3, Cell.LEARNER);
-        assertPattern(canvas, 5, 3, Cell.HEALTHY);
+    void the_axis_has_a_few_round_times_however_long_the_run_was() {
+        assertThat(ticks(Duration.ofSeconds(-5))).containsExactly("0", "1 s");
+        assertThat(ticks(Duration.ofSeconds(63))).containsExactly("0", "20 s", "40 s", "60 s");
+        assertThat(ticks(Duration.ofMinutes(17))).containsExactly("0", "5 min", "10 min", "15 min");
+        assertThat(ticks(Duration.ofDays(7))).containsExactly("0", "48 h", "96 h", "144 h");
+    }
+
+    private static List<String> ticks(Duration length) {
+        return TimeAxis.of(AT, AT.plus(length), 0, 600).ticks().stream()
+                .map(TimeAxis.Tick::label)
+                .toList();
+    }
+
+    @Test
+    void without_color_up_and_down_and_each_tolerance_differ_in_brightness() {
+        assertThat(gray(Paint.GOOD) - gray(Paint.WARNING)).isGreaterThan(30);
+        assertThat(gray(Paint.WARNING) - gray(Paint.BAD)).isGreaterThan(30);
+    }
+
+    private static int gray(Paint paint) {
+        var color = paint.color(0, 0);
+        return (30 * (color >> 16) + 59 * ((color >> 8) & 0xff) + 11 * (color & 0xff)) / 100;
     }
 
     @Test
@@ -108,7 +125,7 @@ final class QuorumPictureTest {
     }
 
     @Test
-    void a_long_run_is_drawn_in_parts_and_described_within_what_slack_keeps() {
+    void a_long_run_is_drawn_as_wide_and_described_within_what_slack_keeps() {
         var entries = new ArrayList<>(replaced().subList(0, 2));
         for (var step = 1; step <= 30; step++) {
             var health = step % 2 == 0 ? "healthy" : "down";
@@ -122,32 +139,18 @@ final class QuorumPictureTest {
     }
 
     @Test
-    void every_printable_character_has_a_shape_of_its_own() {
-        var glyphs = Glyphs.bundled();
-        var shapes = new ArrayList<String>();
-        for (var c = ' '; c <= '~'; c++) {
-            var shape = new StringBuilder();
-            for (var y = 0; y < Glyphs.HEIGHT; y++) {
-                for (var x = 0; x < Glyphs.WIDTH; x++) {
-                    shape.append(glyphs.isInked(c, x, y) ? '#' : '.');
-                }
-            }
-            shapes.add(shape.toString());
-        }
-        assertThat(shapes).hasSize(95).doesNotHaveDuplicates();
-        assertThat(glyphs.isInked('\u202e', 2, 6)).isEqualTo(glyphs.isInked('?', 2, 6));
-    }
-
-    /// The whole frame, without the label in the middle.
-    private static void assertPattern(Canvas canvas, int column, int row, Cell cell) {
-        var left = MARGIN + Panel.NAMES + column * Panel.WIDE + 2;
-        var top = FIRST_ROW + row * 60 + 2;
-        for (var y = 4; y < 14; y++) {
-            for (var x = 4; x < 100; x++) {
-                assertThat(canvas.dot(left + x, top + y))
-                        .as("%s at %s, %s", cell, x, y)
-                        .isEqualTo(cell.gray(x, y));
-            }
+    void every_printable_character_has_a_shape_of_its_own_with_soft_edges() {
+        for (var glyphs : List.of(Glyphs.text(), Glyphs.title())) {
+            var shapes = IntStream.rangeClosed('!', '~')
+                    .mapToObj(glyphs::of)
+                    .map(glyph -> IntStream.range(0, glyph.width * glyphs.height())
+                            .mapToObj(at -> glyph.cover(at % glyph.width, at / glyph.width))
+                            .toList())
+                    .toList();
+            assertThat(shapes)
+                    .doesNotHaveDuplicates()
+                    .allMatch(shape -> shape.stream().anyMatch(cover -> cover > 0 && cover < 255));
+            assertThat(glyphs.of(0x202e)).isSameAs(glyphs.of('?'));
         }
     }
 

@@ -40,12 +40,9 @@ final class DiscordStoryTest {
     void asked_by_a_command_approved_by_another_with_a_form_and_run_to_its_end() throws IOException {
         asks();
         stage.awaitTold(RunState.WAITING);
-        var picture = new ThreadPicture("discord");
+        var picture = new ThreadPicture("discord", Map.of(ALICE, "alice", BOB, "bob"));
         var discord = stage.discord();
-        picture.part(
-                "The card, before the approval",
-                discord.message(OPS, stage.card()).stream().toList(),
-                discord::file);
+        picture.column("# ops").told(discord.message(OPS, stage.card()).stream().toList(), discord::file);
         var opened = stage.presses(BOB, "approve");
         assertThat(opened.awaitAnswer().path("type").asInt()).isEqualTo(9);
         stage.runsSlowly(() -> stage.person(BOB).submits(opened, Map.of()).awaitAnswer());
@@ -61,9 +58,8 @@ final class DiscordStoryTest {
                 .filter(one -> one.path("type").asInt() == 0)
                 .toList();
         assertThat(thread.get(thread.size() - 2).toString()).contains(".png");
-        var lines = picture.part("The same card at the end", List.of(card), discord::file)
-                + picture.part("Its thread", thread, discord::file);
-        picture.save(Map.of(ALICE, "alice", BOB, "bob"));
+        var lines = picture.column("Thread").told(List.of(card), discord::file) + picture.told(thread, discord::file);
+        picture.save("discord");
         ThreadPicture.isShort("Discord", 1 + thread.size(), lines);
         assertNothingForbidden();
     }

@@ -11,165 +11,168 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Draws messages as a fake chat has received them into `target/pictures/CHAT.svg`. The words, buttons and files are
-/// the bot's; the frame around them only resembles the chat.
+/// Draws messages as a fake chat has received them into `target/pictures`, in columns of a phone's width. The words,
+/// buttons and files are the bot's; the frame around them only resembles the chat.
 public final class ThreadPicture {
-    private static final int COLUMNS = 118;
-    private static final int LINE = 19;
-    /// Characters that no message holds. They switch a style on and off.
-    private static final String BOLD = "\1";
-    private static final String CODE = "\2";
+    private static final int GAP = 20;
 
-    private static final String RULE = "\3";
+    private final ChatColumn.Theme theme;
+    private final Map<String, String> names;
+    private final List<ChatColumn> columns = new ArrayList<>();
+    private int lines;
 
-    private final String chat;
-    private final StringBuilder svg = new StringBuilder();
-    private int y;
+    /// `names` are those of the accounts, by their ids.
+    public ThreadPicture(String chat, Map<String, String> names) {
+        theme = chat.equals("discord") ? ChatColumn.Theme.DARK : ChatColumn.Theme.LIGHT;
+        this.names = names;
+    }
 
-    public ThreadPicture(String chat) {
-        this.chat = chat;
+    /// Begins a column.
+    public ThreadPicture column(String title) {
+        columns.add(new ChatColumn(theme, title));
+        return this;
+    }
+
+    public ThreadPicture typed(String person, String text) {
+        column().speaker(person, false);
+        column().text(ChatColumn.MENTION + "@Quorate" + ChatColumn.MENTION + " " + text);
+        return this;
     }
 
     /// Each of `messages` prints as its JSON. `files` has the bytes of a file by its id. Returns how many lines
     /// there are to read, a file being one.
-    public int part(String title, List<?> messages, Function<String, byte[]> files) throws IOException {
-        var lines = 0;
-        y += 32;
-        svg.append("<text x='12' y='%d' opacity='.6'>%s</text>%n".formatted(y, title));
+    public int told(List<?> messages, Function<String, byte[]> files) throws IOException {
+        lines = 0;
+        var isNamed = false;
         for (var message : messages) {
             var json = new ObjectMapper().readTree(message.toString());
-            var text = json.has("blocks") ? read(json.get("blocks")) : read(json);
-            if (text.isBlank() && !json.has("files")) {
-                continue;
+            var attached = json.path(json.has("files") ? "files" : "attachments");
+            if (!isNamed) {
+                column().speaker("Quorate", true);
+                isNamed = true;
             }
-            y += 12;
-            svg.append("<rect x='12' y='%d' width='28' height='28' rx='7' fill='#419eda'/>%n".formatted(y + 5));
-            (BOLD + "Quorate\n" + text).lines().filter(line -> !line.isBlank()).forEach(this::line);
-            lines += (int) text.lines()
-                    .filter(line -> !line.isBlank() && !line.equals(RULE))
-                    .count();
-            buttons(json);
-            for (var file : json.path(json.has("files") ? "files" : "attachments")) {
-                file(
-                        file.path("name").asText(file.path("filename").asText()),
-                        files.apply(file.path("id").asText()));
+            markdown(json.path("content").asText());
+            json.path(json.has("blocks") ? "blocks" : "components").forEach(this::draw);
+            for (var file : attached) {
+                var name = file.path("name").asText(file.path("filename").asText());
+                if (name.endsWith(".png")) {
+                    column().picture(files.apply(file.path("id").asText()));
+                } else {
+                    column().text("📄 " + ChatColumn.MENTION + name);
+                }
                 lines++;
             }
         }
         return lines;
     }
 
-    private static String read(JsonNode node) {
-        if (node.isArray()) {
-            return node.valueStream().map(ThreadPicture::read).collect(Collectors.joining());
+    /// Slack names the types of its blocks, and Discord numbers those of its components.
+    private void draw(JsonNode node) {
+        switch (node.path("type").asText()) {
+            case "header" -> column().heading(counted(node.at("/text/text").asText()));
+            case "context" -> column().small(counted(node.at("/elements/0/text").asText()));
+            case "divider", "14" -> column().rule();
+            case "rich_text" -> node.path("elements").forEach(this::draw);
+            case "rich_text_section" -> column().text(counted(spans(node)));
+            case "rich_text_preformatted" -> column().monospaced(counted(spans(node)));
+            case "actions", "1" -> buttons(node.path(node.has("elements") ? "elements" : "components"));
+            case "10" -> markdown(node.path("content").asText());
+            case "17" ->
+                column().accented(
+                                node.path("accent_color").asInt(),
+                                () -> node.path("components").forEach(this::draw));
+            default -> throw new AssertionError("cannot draw " + node);
         }
-        var style = node.at("/style/bold").asBoolean()
-                ? BOLD
-                : node.at("/style/code").asBoolean() ? CODE : "";
-        return switch (node.path("type").asText()) {
-            case "", "actions" -> "";
-            case "divider", "14" -> RULE + "\n";
-            case "header" -> BOLD + read(node.path("text")) + "\n";
-            case "text", "plain_text", "message" -> style + node.path("text").asText() + style;
-            case "date" -> node.path("fallback").asText();
-            case "user" -> CODE + "@" + node.path("user_id").asText() + CODE;
-            default ->
-                markdown(node.path("content").asText()) + read(node.path("elements")) + read(node.path("components"))
-                        + "\n";
+    }
+
+    private String spans(JsonNode section) {
+        return section.path("elements").valueStream().map(this::span).collect(Collectors.joining());
+    }
+
+    private String span(JsonNode span) {
+        var style = span.at("/style/bold").asBoolean()
+                ? ChatColumn.BOLD
+                : span.at("/style/code").asBoolean() ? ChatColumn.CODE : "";
+        return switch (span.path("type").asText()) {
+            case "date" -> clock(span.path("timestamp").asLong());
+            case "user" -> mention(span.path("user_id").asText());
+            default -> style + span.path("text").asText() + style;
         };
     }
 
-    private static String markdown(String text) {
-        return Pattern.compile("<t:(\\d+):(.)>")
-                .matcher(text)
-                .replaceAll(time -> time.group(2).equals("R")
-                        ? "in 15 minutes"
-                        : Instant.ofEpochSecond(Long.parseLong(time.group(1)))
-                                .toString()
-                                .substring(11, 19))
-                .replaceAll("```\\w*|(?m)^-# |\\p{Cf}", "")
-                .replaceAll("<(@\\d+)>", "`$1`")
-                .replace("**", BOLD)
-                .replace("`", CODE)
+    private void markdown(String content) {
+        var parts = content.replaceAll("\\p{Cf}", "").split("```\\w*", -1);
+        for (var at = 0; at < parts.length; at++) {
+            if (at % 2 == 1) {
+                column().monospaced(counted(parts[at].strip()));
+                continue;
+            }
+            for (var line : parts[at].lines().filter(one -> !one.isBlank()).toList()) {
+                if (!line.startsWith("-# ")) {
+                    column().text(counted(styled(line)));
+                } else if (!line.substring(3).isBlank()) {
+                    column().small(counted(styled(line.substring(3))));
+                }
+            }
+        }
+    }
+
+    private String styled(String markdown) {
+        return Pattern.compile("<t:(\\d+):.>|<@(\\d+)>")
+                .matcher(markdown)
+                .replaceAll(found ->
+                        found.group(1) == null ? mention(found.group(2)) : clock(Long.parseLong(found.group(1))))
+                .replace("**", ChatColumn.BOLD)
+                .replace("`", ChatColumn.CODE)
                 .replaceAll("\\\\(.)", "$1");
     }
 
-    private void line(String line) {
-        if (line.equals(RULE)) {
-            y += 12;
-            svg.append("<path d='M52 %dH920' stroke='#8886'/>%n".formatted(y));
-            return;
-        }
-        var bold = false;
-        var code = line.startsWith("| ");
-        for (var row : Pattern.compile("(?!$).{1,%d}( |$)|\\S+".formatted(COLUMNS))
-                .matcher(line)
-                .results()
-                .toList()) {
-            y += LINE;
-            svg.append("<text x='52' y='%d'>".formatted(y));
-            for (var piece : row.group().splitWithDelimiters("[" + BOLD + CODE + "]", 0)) {
-                switch (piece) {
-                    case BOLD -> bold = !bold;
-                    case CODE -> code = !code;
-                    default ->
-                        svg.append("<tspan%s%s>%s</tspan>"
-                                .formatted(
-                                        bold ? " font-weight='bold'" : "",
-                                        code ? " fill='#d9730d'" : "",
-                                        piece.replace("&", "&amp;").replace("<", "&lt;")));
-                }
-            }
-            svg.append("</text>\n");
+    private void buttons(JsonNode row) {
+        for (var at = 0; at < row.size(); at++) {
+            var button = row.get(at);
+            var style = switch (button.path("style").asText()) {
+                case "primary", "1", "3" -> "primary";
+                case "danger", "4" -> "danger";
+                default -> "";
+            };
+            column().button(button.path("label").asText(button.at("/text/text").asText()), style, at == 0);
         }
     }
 
-    private void buttons(JsonNode message) {
-        var buttons = message.findParents(message.has("blocks") ? "action_id" : "custom_id");
-        var x = 52;
-        for (var button : buttons) {
-            svg.append("<rect x='%d' y='%d' width='130' height='28' rx='5' fill='none' stroke='#888'/>"
-                            .formatted(x, y + 10))
-                    .append("<text x='%d' y='%d' text-anchor='middle'>%s</text>%n"
-                            .formatted(
-                                    x + 65,
-                                    y + 29,
-                                    button.path("label")
-                                            .asText(button.at("/text/text").asText())));
-            x += 140;
-        }
-        y += buttons.isEmpty() ? 0 : 40;
+    private String mention(String account) {
+        return ChatColumn.MENTION + "@" + names.getOrDefault(account, account) + ChatColumn.MENTION;
     }
 
-    private void file(String name, byte[] bytes) {
-        line(CODE + name);
-        if (name.endsWith(".png")) {
-            svg.append(
-                    "<image x='52' y='%d' width='600' height='260' preserveAspectRatio='xMinYMin' href='data:image/png;base64,%s'/>%n"
-                            .formatted(y + 8, Base64.getEncoder().encodeToString(bytes)));
-            y += 268;
-        }
+    private static String clock(long second) {
+        return Instant.ofEpochSecond(second).toString().substring(11, 19);
     }
 
-    /// `names` are those of the accounts, by their ids.
-    public void save(Map<String, String> names) throws IOException {
-        var dark = chat.equals("discord");
-        var text = """
-            <svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 940 %d' font-family='Arial,sans-serif' font-size='14' fill='%s'>
-            <rect width='100%%' height='100%%' fill='%s'/>
-            %s</svg>
-            """.formatted(y + LINE, dark ? "#dbdee1" : "#1d1c1d", dark ? "#313338" : "#fff", svg);
-        for (var name : names.entrySet()) {
-            text = text.replace("@" + name.getKey(), "@" + name.getValue());
+    private String counted(String text) {
+        lines += (int) text.lines().filter(line -> !line.isBlank()).count();
+        return text;
+    }
+
+    private ChatColumn column() {
+        return columns.getLast();
+    }
+
+    /// Writes the columns so far side by side into `NAME.svg`.
+    public void save(String name) throws IOException {
+        var height = columns.stream().mapToInt(ChatColumn::height).max().orElseThrow();
+        var width = columns.size() * (ChatColumn.WIDTH + GAP) - GAP + 2;
+        var svg = new StringBuilder("<svg xmlns='http://www.w3.org/2000/svg' width='" + width + "' viewBox='0 0 "
+                + width + " " + (height + 2) + "' font-family='Arial,Helvetica,sans-serif' font-size='15'>\n");
+        for (var at = 0; at < columns.size(); at++) {
+            svg.append(columns.get(at).svg(1 + at * (ChatColumn.WIDTH + GAP), height));
         }
-        Files.writeString(Files.createDirectories(Path.of("target/pictures")).resolve(chat + ".svg"), text);
+        Files.writeString(Files.createDirectories(Path.of("target/pictures")).resolve(name + ".svg"), svg + "</svg>\n");
     }
 
     /// Returns when no line of a run waits for the chat.

@@ -80,12 +80,12 @@ final class SlackDecisionsLabTest {
             room.clicks(SlackRoom.BOB, card, "approve");
             room.reads(card, "Needs a person:", SlackRoom.RUN);
             room.clicks(SlackRoom.ALICE, card, "abort");
-            room.reads(card, "Failed:", SlackRoom.RUN);
+            room.reads(card, "Aborted:", SlackRoom.RUN);
             room.reads(card, ".png]", SlackRoom.RUN);
             room.reads(card, "Left to do", SlackRoom.RUN);
             assertThat(room.thread(card))
                     .containsSubsequence("Needs a person: step", "<@" + SlackRoom.BOB + ">", "alice aborts", "back");
-            room.cardEnds(card, "Failed");
+            room.cardEnds(card, "Aborted");
             assertThat(room.slack().violations()).isEmpty();
         } finally {
             Lab.on(2, "sudo systemctl stop holder");

@@ -121,7 +121,7 @@ class MattermostTest {
     }
 
     @Test
-    void check_finds_a_wrong_token_and_a_shared_channel() {
+    void check_finds_a_wrong_token_and_a_shared_or_archived_channel() {
         var ops = FakeMattermost.id("ops");
         try (var wrong = new Directory(server.settings("wrong"));
                 var right = new Directory(server.settings(FakeMattermost.TOKEN))) {
@@ -129,6 +129,8 @@ class MattermostTest {
             assertThat(right.examine(ops)).isEmpty();
             server.channel.put("shared", true);
             assertThat(right.examine(ops).orElseThrow().why()).contains("shared");
+            server.channel.put("delete_at", 17);
+            assertThat(right.examine(ops).orElseThrow().why()).contains("archived");
         }
     }
 

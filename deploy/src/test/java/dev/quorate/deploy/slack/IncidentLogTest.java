@@ -59,11 +59,11 @@ final class IncidentLogTest {
 
         stage.presses(SlackPeople.BOB, plan, Verb.ABORT);
 
-        assertThat(card(plan, "given up"))
+        assertThat(card(plan, "Aborted"))
                 .contains("3 Remove the member (no way back) ✅", "10 Promote (not run)")
                 .doesNotContain("can lose 1", "undo:");
-        assertThat(message("Left to do").lines().findFirst().orElseThrow())
-                .contains("Failed: ", "Left to do: 10.0.1.2 is no longer a member", "add member");
+        assertThat(message("Left to do"))
+                .contains("Aborted: ", "Left to do: 10.0.1.2 is no longer a member", "add member");
 
         bob.forges(ROOM, plan.card(), "stop", plan.digest());
 

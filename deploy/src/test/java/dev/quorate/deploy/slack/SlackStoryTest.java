@@ -72,11 +72,9 @@ final class SlackStoryTest {
                         "its disk died"));
         var plan = stage.awaitShown("delta", ROOM);
         awaitTold();
-        var picture = new ThreadPicture("slack");
-        picture.part(
-                "The card, before the approval",
-                slack.message(ROOM, plan.card()).stream().toList(),
-                slack::file);
+        var picture = new ThreadPicture("slack", Map.of(carol.id(), "carol", bob.id(), "bob"));
+        picture.column("# ops").told(slack.message(ROOM, plan.card()).stream().toList(), slack::file);
+        picture.save("card");
         var cluster = stage.scene().cluster("delta");
         cluster.hold();
         bob.clicks(ROOM, plan.card(), "approve");
@@ -86,10 +84,22 @@ final class SlackStoryTest {
         Waiting.until("the picture", () -> slack.transcript(ROOM).contains(".png"));
         var thread = told(plan, carol);
         assertThat(thread.getLast().get("text").getAsString()).contains("Left to do");
-        var lines = picture.part("The same card at the end", thread.subList(0, 1), slack::file)
-                + picture.part("Its thread", thread.subList(1, thread.size()), slack::file);
-        picture.save(Map.of(carol.id(), "carol", bob.id(), "bob"));
+        var lines = picture.column("Thread").told(thread, slack::file);
+        picture.save("slack");
         ThreadPicture.isShort("Slack", thread.size(), lines);
+    }
+
+    @Test
+    void asked_what_is_wrong_it_names_the_member() throws IOException {
+        bob.mentions(ROOM, "diagnose on delta");
+        Waiting.until("the answer", () -> slack.transcript(ROOM).contains("10.0.1.2"));
+        var picture = new ThreadPicture("slack", Map.of()).column("# ops").typed("bob", "diagnose on delta");
+        picture.told(
+                slack.messages(ROOM).stream()
+                        .filter(message -> message.has("bot_id"))
+                        .toList(),
+                slack::file);
+        picture.save("diagnose");
     }
 
     @Test

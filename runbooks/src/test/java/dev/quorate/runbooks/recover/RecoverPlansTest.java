@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.layout.Phase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -39,6 +40,18 @@ class RecoverPlansTest {
         var plan = recovering("10.0.1.1", SceneFactory.OLD.loneSurvivor(3));
         assertThat(plan.risk()).isEqualTo(Risk.DISASTER);
         Golden.matches("recover-lone-survivor", PlanText.of(plan));
+        assertThat(PlanText.card(plan).lines().skip(1))
+                .startsWith("Data loss  Writes that never reached 10.0.1.1 will be lost.");
+        assertThat(PlanText.card(plan)).contains("Steps 8, 13 and 29 cannot be undone.");
+        assertThat(Phase.of(plan))
+                .extracting(Phase::title)
+                .containsExactly(
+                        "Stop",
+                        "Back up 10.0.1.1",
+                        "Start alone 10.0.1.1",
+                        "Rejoin 10.0.1.2",
+                        "Rejoin 10.0.1.3",
+                        "Verify");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.quorate.runbooks.stage;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.CardText;
 import dev.quorate.core.plan.Plan;
@@ -19,9 +20,18 @@ public final class PlanText {
     private PlanText() {}
 
     public static String of(Plan plan) {
+        return CardText.of(plan) + "\n\n" + CardText.full(waiting(plan));
+    }
+
+    /// Returns the card as a terminal shows it.
+    public static String card(Plan plan) {
+        return CardView.whole(waiting(plan)).text();
+    }
+
+    private static Card waiting(Plan plan) {
         var rule = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var request = new Request(plan, rule, Scene.AT, Scene.AT.plus(rule.expires()));
-        var card = new Card(
+        return new Card(
                 new RunId("golden"),
                 request,
                 RunState.WAITING,
@@ -32,6 +42,5 @@ public final class PlanText {
                 Scene.AT,
                 Duration.ZERO,
                 Scene.client(1));
-        return CardText.of(plan) + "\n\n" + CardText.full(card);
     }
 }

@@ -26,7 +26,7 @@ record Posts(MessageHandler handler, MessageIndex index) {
         var channel = post.path("channel_id").asText();
         var root = post.path("root_id").asText();
         var mention = Pattern.compile(
-                        "(?i)(?<!\\S)@" + Pattern.quote(self.path("username").asText()) + "(?![\\w.-])[:,]?")
+                        "(?i)(?<!\\S)@" + Pattern.quote(self.path("username").asText()) + "(?![\\w.-])")
                 .matcher(TypedText.plain(post.path("message").asText()));
         var manner = data.path("channel_type").asText().equals("D")
                 ? Incoming.Manner.PRIVATE

@@ -68,7 +68,7 @@ final class CardMessageTest {
                 .contains(
                         "Step 3 cannot be undone.",
                         "2 of 3 up, can lose 0",
-                        "14 Verify what the next restart on 10.0.1.2 would do",
+                        "14 Verify that 10.0.1.2 will rejoin after a restart",
                         Scenes.replace().digest().hex());
     }
 

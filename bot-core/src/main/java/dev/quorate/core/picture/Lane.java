@@ -1,0 +1,52 @@
+package dev.quorate.core.picture;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/// One bar of the picture: what was so, from left to right.
+record Lane(String name, List<Stretch> stretches) {
+    /// A stretch that lasted a moment is still so wide that it can be seen.
+    private static final int NARROWEST = 14;
+
+    /// `labels` are tried in order until one fits.
+    record Stretch(int from, int to, Paint paint, List<String> labels) {
+        Stretch {
+            labels = List.copyOf(labels);
+        }
+    }
+
+    Lane {
+        stretches = List.copyOf(stretches);
+    }
+
+    /// Joins neighbors that look the same.
+    static Lane of(String name, List<Stretch> all) {
+        var joined = new ArrayList<Stretch>();
+        for (var next : all) {
+            var goesOn = !joined.isEmpty() && joined.getLast().labels().equals(next.labels());
+            joined.add(goesOn ? new Stretch(joined.removeLast().from(), next.to(), next.paint(), next.labels()) : next);
+        }
+        return new Lane(name, joined);
+    }
+
+    /// Returns the x of each moment. Those at which something changes are moved apart as far as needed to be seen.
+    static int[] spread(List<Moment> moments, IntPredicate changes, TimeAxis axis) {
+        var last = moments.size() - 1;
+        var gap = Math.min(
+                NARROWEST,
+                (axis.right() - axis.left())
+                        / Math.max(1, (int)
+                                IntStream.rangeClosed(1, last).filter(changes).count()));
+        var xs = moments.stream().mapToInt(moment -> axis.x(moment.at())).toArray();
+        for (var at = 1; at <= last; at++) {
+            xs[at] = Math.max(xs[at], xs[at - 1] + (at > 1 && changes.test(at - 1) ? gap : 0));
+        }
+        xs[last] = Math.min(xs[last], axis.right());
+        for (var at = last - 1; at > 0; at--) {
+            xs[at] = Math.min(xs[at], xs[at + 1] - (changes.test(at) ? gap : 0));
+        }
+        return xs;
+    }
+}

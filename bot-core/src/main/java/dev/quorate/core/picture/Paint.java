@@ -1,0 +1,35 @@
+package dev.quorate.core.picture;
+
+/// How a stretch of a lane is painted. Those of one lane differ in brightness or pattern, not only in color.
+enum Paint {
+    GOOD(0xb9ebc8, 0x0b4a22),
+    WARNING(0xf2a93b, 0x3d2500),
+    BAD(0xb3202c, Canvas.WHITE),
+    STRIPED(0xffefb8, 0x3d2500),
+    CHECKERED(0xffd9cc, 0x5c1206),
+    DOTTED(0xf1f3f5, 0x343a40),
+    EMPTY(0xf8f9fa, 0x565e66),
+    PHASE(0xd6e6fb, 0x0c3a75);
+
+    private final int ground;
+    private final int ink;
+
+    Paint(int ground, int ink) {
+        this.ground = ground;
+        this.ink = ink;
+    }
+
+    int ink() {
+        return ink;
+    }
+
+    int color(int x, int y) {
+        return switch (this) {
+            case STRIPED -> (x + y) % 16 < 6 ? 0xf3c846 : ground;
+            case CHECKERED -> (x / 8 + y / 8) % 2 == 0 ? 0xf09e85 : ground;
+            case DOTTED -> x % 10 < 3 && y % 10 < 3 ? 0x9aa3ab : ground;
+            case EMPTY -> x % 10 < 2 ? 0xd0d5da : ground;
+            case GOOD, WARNING, BAD, PHASE -> ground;
+        };
+    }
+}
