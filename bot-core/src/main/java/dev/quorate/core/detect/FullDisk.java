@@ -22,7 +22,11 @@ final class FullDisk implements HostCause {
 
     private static final int FEW_INODES = 10;
     private static final int FILES_SHOWN = 2;
-    private static final Code CODE = new Code(
+    
+/// A file is named if it takes up this fraction of the disk.
+private static final int WORTH_NAMING = 50;
+
+private static final Code CODE = new Code(
             "disk-full",
             Layer.HOST,
             Severity.WARNING,
@@ -73,7 +77,7 @@ final class FullDisk implements HostCause {
         var free = host.read(disk.mountPoint() + " has " + Figures.bytes(disk.freeBytes()) + " of "
                 + Figures.bytes(disk.bytes()) + " free.");
         var files = disk.largest().stream()
-                .filter(file -> !isEtcds(file, host))
+                .filter(file -> file.bytes() >= disk.bytes() / WORTH_NAMING && !isEtcds(file, host))
                 .limit(FILES_SHOWN)
                 .map(file -> new Clue(host.seen().at(), file.path() + " has " + Figures.bytes(file.bytes()), true));
         return Stream.concat(Stream.of(free), files).toList();
