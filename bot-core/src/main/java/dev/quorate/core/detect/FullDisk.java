@@ -22,11 +22,11 @@ final class FullDisk implements HostCause {
 
     private static final int FEW_INODES = 10;
     private static final int FILES_SHOWN = 2;
-    
-/// A file is named if it takes up this fraction of the disk.
-private static final int WORTH_NAMING = 50;
 
-private static final Code CODE = new Code(
+    /// A file is named if it takes up this fraction of the disk.
+    private static final int WORTH_NAMING = 50;
+
+    private static final Code CODE = new Code(
             "disk-full",
             Layer.HOST,
             Severity.WARNING,

@@ -68,6 +68,8 @@ record LastStart(List<LogLine> lines) {
         var isPod = host.unit().map(UnitFacts::isPod).orElse(true);
         var examined = seen.exam().log(host.address()).stream()
                 .filter(line -> line.source() != Source.KUBELET && !(isPod && line.source() == Source.SYSTEMD))
+                // The kernel's lines reach further back than the others, to starts of which nothing else is known.
+                .dropWhile(line -> line.source() == Source.KERNEL)
                 .toList();
         return examined.isEmpty()
                 ? host.facts().symptoms().lastLines().stream()

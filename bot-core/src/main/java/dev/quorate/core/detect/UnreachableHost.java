@@ -85,7 +85,8 @@ final class UnreachableHost implements Detector {
     }
 
     private static List<Clue> ofPeers(Address host, ClusterState seen) {
-        var failure = Pattern.compile("(dial tcp |->)" + Pattern.quote(host.value() + ":") + ".{0,40}(timeout|no route|unreachable)");
+        var failure = Pattern.compile(
+                "(dial tcp |->)" + Pattern.quote(host.value() + ":") + ".{0,40}(timeout|no route|unreachable)");
         return seen.hosts().stream()
                 .flatMap(peer -> new LastStart(seen.exam().log(peer.address())).clues(failure).stream())
                 .filter(clue -> clue.at().isAfter(seen.at().minus(RECENT)))

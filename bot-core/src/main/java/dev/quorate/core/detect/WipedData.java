@@ -1,7 +1,10 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
@@ -17,6 +20,8 @@ final class WipedData implements HostCause {
                     + " duplicate)");
     private static final Pattern FORGOT =
             Pattern.compile("tocommit\\(\\d+\\) is out of range \\[lastIndex\\((\\d{1,18})\\)\\]");
+
+    private static final Pattern ELSEWHERE = Pattern.compile("(data|wal)-dir|(DATA|WAL)_DIR|config-file|^/");
 
     /// A log that was just bootstrapped has one entry for each member.
     private static final int FOUNDING_ENTRIES = 9;
@@ -62,7 +67,10 @@ final class WipedData implements HostCause {
                 .flatMap(exam -> exam.files().stream())
                 .anyMatch(file -> file.path().endsWith(".wal"));
         return host.data()
-                .filter(data -> !data.tellsWhoItIs() && !hasLogFiles && !StoppedUnit.isHeldByPlan(host))
+                .filter(data -> !data.tellsWhoItIs()
+                        && !hasLogFiles
+                        && !StoppedUnit.isHeldByPlan(host)
+                        && !mayUseOtherFiles(host))
                 .map(data -> WIPED.on(
                                 host.address(), "etcd is down on " + host.address() + " because its data is gone.")
                         .shownBy(host.read(data.path()
@@ -70,7 +78,24 @@ final class WipedData implements HostCause {
                                 + aside(data)
                                         .map(name -> " Somebody has set " + name + " aside there.")
                                         .orElse("")))
-                        .shownBy(host.lastStart().clues(REFUSED)));
+                        .shownBy(host.lastStart().clues(REFUSED))
+                        .curedBy(host.quorum().isPresent() ? List.of() : List.of(search(host))));
+    }
+
+    /// A script may name another directory than the settings do. And an etcd that has come up has its data open, even
+    /// if
+    /// the files were deleted: stopping it would lose them.
+    private static boolean mayUseOtherFiles(ExaminedHost host) {
+        return host.symptoms().scriptFlags().stream().anyMatch(ELSEWHERE.asPredicate())
+                || host.endpoints().anyMatch(EndpointView.Answered.class::isInstance)
+                || (host.unit().filter(UnitFacts::running).isPresent()
+                        && host.lastStart().lines().isEmpty());
+    }
+
+    private static Cure search(ExaminedHost host) {
+        return new Cure.ByHand(
+                "If its data-dir was changed, the data may lie at the old place. Search on " + host.address() + ".",
+                "find / -path '*/member/snap/db' -not -path '/proc/*'");
     }
 
     private static Optional<Finding> forgotten(ExaminedHost host) {

@@ -8,14 +8,18 @@ import static dev.quorate.core.detect.BrokenHost.fatal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Symptoms;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +61,26 @@ final class DataCausesTest {
                         "/var/lib/etcd2 holds no write-ahead log.",
                         "discovery failed: member 8e9e has already been bootstrapped");
         assertThat(commands(finding)).containsExactly("replace member 10.0.1.2");
+    }
+
+    @Test
+    void an_empty_directory_proves_nothing_where_a_script_names_another() {
+        var flags = new TreeSet<>(List.of("--data-dir"));
+        var host = BrokenHost.ofThree()
+                .where(SceneHost::wiped)
+                .where(one -> one.symptoms = new Symptoms(List.of(), new TreeSet<>(), "", 0, flags, List.of()));
+        assertThat(host.findings()).isEmpty();
+    }
+
+    @Test
+    void nobody_is_told_to_stop_an_etcd_that_still_has_its_deleted_files_open() {
+        var seen = Scene.of(3)
+                .silent(1)
+                .silent(3)
+                .reading(2, new EndpointView.NotCurrent("no leader"))
+                .host(2, SceneHost::wiped)
+                .state();
+        assertThat(Findings.in(seen)).flatMap(BrokenHost::commands).doesNotContain("systemctl stop etcd2.service");
     }
 
     @Test

@@ -95,6 +95,13 @@ final class HostCausesTest {
     }
 
     @Test
+    void a_kill_from_before_the_log_begins_does_not_count() {
+        var host = BrokenHost.ofThree()
+                .logs(Source.KERNEL, Duration.ofHours(20), "Out of memory: Killed process 71 (etcd)");
+        assertThat(host.logs("something else").findings()).isEmpty();
+    }
+
+    @Test
     void a_line_of_an_earlier_start_does_not_count() {
         assertThat(BrokenHost.failingWith(TAKEN)
                         .logs(STARTING, "something else", EXITED)
