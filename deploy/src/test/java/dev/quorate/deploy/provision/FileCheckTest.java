@@ -63,7 +63,7 @@ final class FileCheckTest {
                 "ExecStartPre=/usr/bin/rm -rf /var/lib/etcd2/proxy | warn  30-join.conf:2: ExecStartPre deletes |"
                         + " remove the line once the member has started",
                 "Environment=ETCD_DISCOVERY=https://d.example/t | warn  30-join.conf: ETCD_DISCOVERY only works for"
-                        + " the first start | for a host that joins write initial-cluster",
+                        + " the first start | to join, set initial-cluster",
                 "Environment=ETCD_DISCOVERY=https://d.example/t ETCD_DISCOVERY_SRV=example | fail  30-join.conf:"
                         + " ETCD_DISCOVERY and ETCD_DISCOVERY_SRV together | to join, keep only initial-cluster",
                 "ExecStart=/ExecStart=/bin/etcd --name=n4/Environment=ETCD_NAME= | fail  30-join.conf: --name and"
