@@ -26,10 +26,6 @@ final class DeliveryTable {
     /// The number of the latest delivery that an earlier bot started.
     private volatile long before;
 
-    DeliveryTable(Jdbi database) {
-        this(database, Signatures.none());
-    }
-
     DeliveryTable(Jdbi database, Signatures signatures) {
         this.database = database;
         this.signatures = signatures;

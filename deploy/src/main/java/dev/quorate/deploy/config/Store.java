@@ -26,10 +26,5 @@ public sealed interface Store {
     /// - `lease`: how long a bot stays leader without reaching the database
     record Postgresql(
             PostgresqlAddress address, SecretFile password, Optional<SecretFile> key, Path folder, Duration lease)
-            implements Store {
-        /// Without a key.
-        public Postgresql(PostgresqlAddress address, SecretFile password, Path folder, Duration lease) {
-            this(address, password, Optional.empty(), folder, lease);
-        }
-    }
+            implements Store {}
 }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +44,8 @@ final class LeaderElectionTest {
         var own = folder.resolve(name);
         var password = Files.writeString(folder.resolve(name + ".password"), PostgresServer.PASSWORD);
         return new LeaderElection(
-                new Store.Postgresql(database.address(), new SecretFile(password), own, LEASE), clock);
+                new Store.Postgresql(database.address(), new SecretFile(password), Optional.empty(), own, LEASE),
+                clock);
     }
 
     @Test

@@ -161,7 +161,7 @@ public final class RecoverCluster implements Runbook {
                 whole.stream().filter(one -> !one.place().unit().stopped()).toList();
         return cluster.isMajority(started)
                 ? alreadyStarted(started, cluster, refusals)
-                : new JointStart(ask, cluster).plan(whole);
+                : new MajorityRestart(ask, cluster).plan(whole);
     }
 
     /// The others give up their data for the chosen member's, so none of them may have more than it has.

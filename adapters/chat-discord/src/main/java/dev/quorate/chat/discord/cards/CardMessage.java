@@ -28,7 +28,7 @@ public final class CardMessage {
         var parts = new ArrayList<MessageTopLevelComponent>();
         parts.add(framed(card, view, true));
         parts.addAll(Buttons.of(card, view.showsAll()));
-        return Messages.laidOut(parts, false);
+        return SheetRenderer.laidOut(parts, false);
     }
 
     /// Renders the card without buttons, to be shown above the file with the whole plan.
@@ -36,7 +36,7 @@ public final class CardMessage {
         var file = Line.of("Every command of it is in ")
                 .andCode(WholePlan.fileName(card))
                 .and(".");
-        return Messages.laidOut(
+        return SheetRenderer.laidOut(
                 List.of(
                         framed(card, view(card).asPreview(), false),
                         TextDisplay.of(Markdown.of(file, MessageLimits.FILE))),

@@ -28,11 +28,11 @@ public final class ComponentRendering extends SheetRendering<MessageCreateData> 
 
     @Override
     protected Rendered<MessageCreateData> sheet(Function<Budget, Sheet> sheet, boolean silent) {
-        return Messages.rendered(sheet, silent);
+        return SheetRenderer.rendered(sheet, silent);
     }
 
     @Override
     public Optional<MessageCreateData> joined(MessageCreateData first, MessageCreateData next) {
-        return Messages.joined(first, next);
+        return SheetRenderer.joined(first, next);
     }
 }

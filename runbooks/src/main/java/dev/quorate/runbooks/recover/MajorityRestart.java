@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// The plan for a majority that still has its data and was only stopped. It starts all members before it waits for
 /// any, because one alone finds no quorum (k0sproject/k0sctl#561). Nothing is lost, not even the last write. A
 /// member that lags behind the majority starts last, after a comparison.
-record JointStart(Ask ask, LostCluster cluster) {
+record MajorityRestart(Ask ask, LostCluster cluster) {
     Plan plan(List<Survivor> survivors) {
         var steps = new ArrayList<Step>();
         var empty = emptyMembersToStop(survivors);

@@ -18,8 +18,8 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 /// Renders sheets as messages. The bot's own columns go into the content, or into components if they do not fit. A
 /// host's output always goes into components, because a notification shows only the content. Embeds are never used:
 /// Discord does not show them to everybody.
-final class Messages {
-    private Messages() {}
+final class SheetRenderer {
+    private SheetRenderer() {}
 
     /// Starts a message that mentions nobody.
     ///
