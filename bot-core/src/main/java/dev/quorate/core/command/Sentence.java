@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 ///
 /// - `hosts`: in the order of their first mention; `@0` is the first
 record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName> cluster) {
+    private static final int MOST_HOSTS = 50;
     private static final Pattern CLAUSE_END = Pattern.compile(
             "[,;!?\\n()]|\\.(?=\\s|$)|\\s[-\u2013\u2014]+\\s|\\s(?:because|since|so|and|but|its|it is)\\s");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{N}._:-]*[\\p{L}\\p{N}])?");
@@ -71,9 +72,18 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
                 .replaceAll(found -> numbered(found.group(1), known).orElse("$0"));
         var hosts = new ArrayList<Mention>();
         var clauses = new ArrayList<String>();
-        CLAUSE_END.splitAsStream(plain).forEachOrdered(clause -> clauses.add(terms(clause, known, hosts)));
-        clauses.removeIf(String::isEmpty);
+        CLAUSE_END.splitAsStream(plain).forEachOrdered(clause -> add(terms(clause, known, hosts), clauses));
         return new Sentence(clauses, hosts, cluster.or(() -> clusterOf(hosts)));
+    }
+
+    /// A host alone belongs to the clause before it: `node1 and node2`, `node2 (10.0.1.2)`.
+    private static void add(String clause, List<String> clauses) {
+        if (!clauses.isEmpty() && clause.matches("@\\d+")) {
+            clauses.add(
+                    clauses.getLast().endsWith(clause) ? clauses.removeLast() : clauses.removeLast() + " " + clause);
+        } else if (!clause.isEmpty()) {
+            clauses.add(clause);
+        }
     }
 
     private static Stream<String> words(String text) {
@@ -97,6 +107,7 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
                 terms.add("etcd");
             } else {
                 mention(word, known)
+                        .filter(_ -> hosts.size() < MOST_HOSTS)
                         .ifPresentOrElse(host -> terms.add("@" + index(host, hosts)), () -> terms.addAll(terms(word)));
             }
         });

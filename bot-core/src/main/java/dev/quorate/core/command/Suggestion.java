@@ -4,7 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The command that somebody probably meant.
 public final class Suggestion {
@@ -21,16 +23,28 @@ public final class Suggestion {
     /// Finds the one command whose leading words are these, but for a typo in each. Every word must fit, so that
     /// `move leader` is never taken for `move member`.
     static Optional<Command> meant(List<String> typed, List<Command> commands) {
-        var near =
-                commands.stream().filter(command -> fits(typed, command.head())).toList();
-        return near.stream().findFirst().filter(_ -> near.size() == 1);
+        var near = commands.stream()
+                .filter(command -> typos(typed, command).isPresent())
+                .collect(Collectors.groupingBy(
+                        command -> typos(typed, command).orElseThrow(), TreeMap::new, Collectors.toList()));
+        return near.values().stream()
+                .findFirst()
+                .filter(nearest -> nearest.size() == 1)
+                .map(List::getFirst);
     }
 
-    private static boolean fits(List<String> typed, String head) {
-        var words = head.split(" ", -1);
-        return typed.size() >= words.length
-                && IntStream.range(0, words.length)
-                        .allMatch(at -> isTypo(typed.get(at).toLowerCase(Locale.ROOT), words[at]));
+    /// Counts the typos in the command's leading words; empty if one of them is another word.
+    private static OptionalInt typos(List<String> typed, Command command) {
+        var head = command.head().split(" ", -1);
+        var typos = 0;
+        for (var at = 0; at < head.length; at++) {
+            var word = at < typed.size() ? typed.get(at).toLowerCase(Locale.ROOT) : "";
+            if (!isTypo(word, head[at])) {
+                return OptionalInt.empty();
+            }
+            typos += word.equals(head[at]) ? 0 : 1;
+        }
+        return OptionalInt.of(typos);
     }
 
     /// Returns the edit distance. An insertion, a deletion, a substitution and a swap of neighbors each count one; a

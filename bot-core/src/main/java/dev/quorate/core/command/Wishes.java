@@ -22,6 +22,7 @@ record Wishes(Sentence sentence, Replies replies) {
     private static final List<Rule> PLANS = List.of(
             new Rule("replace " + HOST + " with " + HOST, "replace member $1 with $2"),
             new Rule("replace " + HOST, "replace member $1"),
+            new Rule("replace (?:members )?" + HOST + " @(\\d+)", "replace members $1,$2"),
             new Rule("remove " + HOST, "remove member $1"),
             new Rule("promote " + HOST, "promote member $1"),
             new Rule("(?:re)?start " + HOST, "restart member $1"),

@@ -45,7 +45,7 @@ public final class ReplaceMembers implements Runbook {
 
     @Override
     public String summary() {
-        return "replace dead members X, on their own hosts or on the new hosts Y; both may be lists";
+        return "replace one or more dead members, on their own hosts or on new ones";
     }
 
     @Override
