@@ -21,7 +21,7 @@ final class ClockSkew implements Detector {
 
     private static final Code CODE = new Code(
             "clock-skew",
-            Layer.LOAD,
+            Layer.CLUSTER,
             Severity.WARNING,
             "etcd logs \"prober found high clock drift\".",
             "The clock of one host is wrong.",

@@ -63,7 +63,7 @@ final class AdviceLabTest {
         dropIn("TimeoutStartSec=3\nExecStartPre=/bin/sleep 6");
         Lab.on(2, "! sudo systemctl restart etcd2");
         try (var bot = LabBot.ofTheLab()) {
-            awaits(bot, "2 healthy");
+            awaits(bot, "2 of 3 members are up");
             assertThat(outcome(bot, "replace member 10.0.1.2").only("refusal").toString())
                     .contains("TimeoutStartSec");
         }
@@ -78,7 +78,7 @@ final class AdviceLabTest {
             Files.write(Lab.file(2, file), Files.readAllBytes(Lab.file(3, file)));
         }
         try (var bot = LabBot.ofTheLab()) {
-            awaits(bot, "2 healthy");
+            awaits(bot, "2 of 3 members are up");
             assertThat(outcome(bot, "replace member 10.0.1.2").only("refusal").toString())
                     .contains("/etc/ssl/etcd/etcd.pem", "10.0.1.2");
         }
@@ -97,7 +97,7 @@ final class AdviceLabTest {
         dropIn("ExecStart=\n" + lines);
         losesDisk(2);
         try (var bot = LabBot.ofTheLab()) {
-            awaits(bot, "2 healthy");
+            awaits(bot, "2 of 3 members are up");
             assertThat(follows(bot, "replace member 10.0.1.2")).isEmpty();
             isWhole(bot);
         }
@@ -110,7 +110,7 @@ final class AdviceLabTest {
         wrapper("--initial-cluster-state=new");
         losesDisk(2);
         try (var bot = LabBot.ofTheLab()) {
-            awaits(bot, "2 healthy");
+            awaits(bot, "2 of 3 members are up");
             for (var lines : List.of(
                     "ExecStart=/opt/run-etcd",
                     "Environment=ETCD_OPTS=--initial-cluster-state=new\nExecStart=/usr/bin/etcd $ETCD_OPTS")) {
@@ -142,7 +142,7 @@ final class AdviceLabTest {
         var members = Etcd.members(1);
         types(2, "set -e; systemctl stop etcd2; cd /var/lib/etcd2; " + flaw);
         try (var bot = LabBot.ofTheLab()) {
-            awaits(bot, "2 healthy");
+            awaits(bot, "2 of 3 members are up");
             assertThat(follows(bot, "replace member 10.0.1.2")).contains(words);
             isWhole(bot);
             assertThat(Etcd.members(1)).isEqualTo(members);
@@ -181,7 +181,7 @@ final class AdviceLabTest {
                         + " systemctl start etcd2");
         losesDisk(2);
         try (var bot = LabBot.ofTheLab()) {
-            awaits(bot, "2 healthy");
+            awaits(bot, "2 of 3 members are up");
             assertThat(follows(bot, "replace member 10.0.1.2")).contains("it has caught up, but was never promoted");
             awaits(bot, "4 voters, 4 healthy");
         }
@@ -199,10 +199,15 @@ final class AdviceLabTest {
         var host = "1";
         for (var line : ADVICE.matcher(refusal).results().toList()) {
             host = Objects.requireNonNullElse(line.group(1), host);
-            if (line.group(2) != null) {
+            if (line.group(2) != null && line.group(2).matches("(fix owner|mount disk) on .*")) {
+                refused.append(follows(bot, line.group(2)));
+            } else if (line.group(2) != null) {
                 types(Integer.parseInt(host), line.group(2));
             } else {
-                awaits(bot, " healthy, quorum");
+                Await.holds(
+                        "a quorum",
+                        SOON,
+                        () -> !bot.says("alice", "health").text().contains("without quorum"));
                 refused.append(follows(bot, Objects.requireNonNullElse(line.group(3), ask)));
             }
         }
