@@ -39,5 +39,5 @@ forget_tokens() { lab ssh "$1" sudo systemctl restart etcd; } # HOST
 
 # Many leases are a note; they matter while their number grows.
 leak_on() { # HOST
-  lab ssh "$1" "sudo systemd-run --collect timeout 40 sh -c 'while etcdctl lease grant 3600; do sleep 0.5; done'"
+  { for _ in {1..30}; do lab etcdctl "$1" lease grant 3600 && sleep 1 || break; done; } >/dev/null 2>&1 &
 }

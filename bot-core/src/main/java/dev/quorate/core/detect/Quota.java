@@ -77,8 +77,10 @@ final class Quota implements Detector {
                 .or(() -> near(fullest, space))
                 .or(() -> freePages(fullest, space));
         var pressing = size.filter(Finding::matters).isPresent();
-        return Stream.concat(size.stream(), uncompacted(fullest, pressing).stream())
-                .toList();
+        var history = uncompacted(fullest, pressing);
+        // Freed space fills up again unless the cause goes too, and people follow the cures of the first finding.
+        var lasting = history.map(Finding::cures).orElseGet(() -> List.of(larger(fullest)));
+        return Stream.concat(size.map(found -> pressing ? found.curedBy(lasting) : found).stream(), history.stream()).toList();
     }
 
     private record Database(Patient member, EndpointView.Status status) {
@@ -113,7 +115,7 @@ final class Quota implements Detector {
         return EXCEEDED.inCluster("A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.clue())
                 .meaning("etcd refuses writes. Reads and deletes still work, and no member needs a replacement.")
-                .curedBy(compacting(space), larger(fullest, "If the alarm comes back"));
+                .curedBy(compacting(space));
     }
 
     private static Optional<Finding> near(Database fullest, FreeingSpace space) {
@@ -125,8 +127,7 @@ final class Quota implements Detector {
                 .shownBy(fullest.clue())
                 .meaning("At 100% etcd refuses all writes.")
                 .curedBy(
-                        4 * fullest.free() > fullest.bytes() ? defragmenting(space) : compacting(space),
-                        larger(fullest, "If that frees too little")));
+                        4 * fullest.free() > fullest.bytes() ? defragmenting(space) : compacting(space)));
     }
 
     private static Optional<Finding> freePages(Database fullest, FreeingSpace space) {
@@ -165,13 +166,13 @@ final class Quota implements Detector {
                                         + " revisions ago.")
                 .as(pressing ? Severity.WARNING : Severity.NOTE)
                 .shownBy(member.measured(
-                        "etcd keeps " + Figures.count(kept) + " revisions of " + Figures.count(keys.get()) + " keys."))
+                        "etcd keeps " + Figures.count(kept) + " revisions of " + Figures.count(keys.get()) + (keys.get() == 1 ? " key." : " keys.")))
                 .meaning("Without auto-compaction every write stays in the database, until it reaches its quota.")
                 .curedBy(new Cure.ByHand(
                         kubernetes
                                 ? "kube-apiserver should compact every 5 minutes. See that its"
                                         + " --etcd-compaction-interval is not 0."
-                                : "On every member, set " + member.setting("auto-compaction-retention")
+                                : "To keep the database small, set " + member.setting("auto-compaction-retention")
                                         + " to 1h, then restart one member after the other. Clients can then read and"
                                         + " watch one hour back.")));
     }
@@ -201,9 +202,9 @@ final class Quota implements Detector {
         return ("Each defrag blocks its member, some seconds for a GB. " + warnings.replace('\n', ' ')).strip();
     }
 
-    private static Cure larger(Database fullest, String when) {
+    private static Cure larger(Database fullest) {
         return new Cure.ByHand(
-                when + ", delete keys, or raise " + fullest.member().setting("quota-backend-bytes")
+                "If that frees too little, delete keys, or raise " + fullest.member().setting("quota-backend-bytes")
                         + " on every member and restart one after the other.");
     }
 }

@@ -88,8 +88,8 @@ final class SlowNetwork implements Detector {
                 .meaning("Writes and quorum reads that cross it wait."
                         + new Leadership(first.one().seen()).unrest())
                 .curedBy(new Cure.ByHand(
-                        "Measure it from " + first.one().host() + ". If ping is quick, one of the two is short of CPU"
-                                + " instead. If the distance is meant, raise "
+                        "Measure it from " + first.one().host() + ". If ping is quick and loses nothing, suspect a"
+ + " firewall that cuts connections, or a lack of CPU. If the distance is meant, raise "
                                 + first.one().setting("election-timeout")
                                 + " on every member to ten round trips or more.",
                         "ping -c 20 " + first.other().host()));

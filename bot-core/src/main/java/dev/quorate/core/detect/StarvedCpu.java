@@ -126,7 +126,7 @@ final class StarvedCpu implements Detector {
             return Optional.of(gained + " heartbeats were late in the last " + member.window() + ".");
         }
         var logged = member.logged(LATE, JUST_NOW).size();
-        return logged >= LATE_IN_A_MINUTE
+        return logged >= (member.serves() ? LATE_IN_A_MINUTE : LATE_BETWEEN_SAMPLES)
                 ? Optional.of(logged + " heartbeats were late in the last minute.")
                 : Optional.empty();
     }

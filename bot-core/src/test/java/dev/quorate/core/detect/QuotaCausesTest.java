@@ -29,7 +29,7 @@ final class QuotaCausesTest {
                         "10.0.1.3 defrag",
                         "10.0.1.1 defrag",
                         "10.0.1.2 alarm disarm");
-        assertThat(ward.findings().getLast().cures().getFirst().words())
+        assertThat(ward.findings().getFirst().cures().getLast().words())
                 .contains("ETCD_AUTO_COMPACTION_RETENTION in /etc/default/etcd");
     }
 
