@@ -72,7 +72,11 @@ record Leadership(ClusterState seen) {
     /// Offers to move the lead if this member has it, can be asked to hand it over, and another is well.
     static List<Cure> awayFrom(Patient ailing) {
         return ailing.others().stream()
-                .filter(other -> ailing.leads() && ailing.answers() && other.serves() && !SlowDisk.ails(other) && !StarvedCpu.ails(other))
+                .filter(other -> ailing.leads()
+                        && ailing.answers()
+                        && other.serves()
+                        && !SlowDisk.ails(other)
+                        && !StarvedCpu.ails(other))
                 .min(Comparator.comparing(other -> other.vitals()
                         .latest()
                         .map(sample -> sample.timesOf(Metric.WAL_FSYNC).mostExceed())

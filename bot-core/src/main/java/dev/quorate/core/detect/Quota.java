@@ -80,7 +80,8 @@ final class Quota implements Detector {
         var history = uncompacted(fullest, pressing);
         // Freed space fills up again unless the cause goes too, and people follow the cures of the first finding.
         var lasting = history.map(Finding::cures).orElseGet(() -> List.of(larger(fullest)));
-        return Stream.concat(size.map(found -> pressing ? found.curedBy(lasting) : found).stream(), history.stream()).toList();
+        return Stream.concat(size.map(found -> pressing ? found.curedBy(lasting) : found).stream(), history.stream())
+                .toList();
     }
 
     private record Database(Patient member, EndpointView.Status status) {
@@ -126,8 +127,7 @@ final class Quota implements Detector {
                         + (int) (100 * fullest.filled()) + "% of its quota.")
                 .shownBy(fullest.clue())
                 .meaning("At 100% etcd refuses all writes.")
-                .curedBy(
-                        4 * fullest.free() > fullest.bytes() ? defragmenting(space) : compacting(space)));
+                .curedBy(4 * fullest.free() > fullest.bytes() ? defragmenting(space) : compacting(space)));
     }
 
     private static Optional<Finding> freePages(Database fullest, FreeingSpace space) {
@@ -165,16 +165,16 @@ final class Quota implements Detector {
                                 : "The history of the keys was last compacted " + Figures.count(kept)
                                         + " revisions ago.")
                 .as(pressing ? Severity.WARNING : Severity.NOTE)
-                .shownBy(member.measured(
-                        "etcd keeps " + Figures.count(kept) + " revisions of " + Figures.count(keys.get()) + (keys.get() == 1 ? " key." : " keys.")))
+                .shownBy(member.measured("etcd keeps " + Figures.count(kept) + " revisions of "
+                        + Figures.count(keys.get()) + (keys.get() == 1 ? " key." : " keys.")))
                 .meaning("Without auto-compaction every write stays in the database, until it reaches its quota.")
                 .curedBy(new Cure.ByHand(
                         kubernetes
                                 ? "kube-apiserver should compact every 5 minutes. See that its"
                                         + " --etcd-compaction-interval is not 0."
                                 : "To keep the database small, set " + member.setting("auto-compaction-retention")
-                                        + " to 1h, then restart one member after the other. Clients can then read and"
-                                        + " watch one hour back.")));
+                                        + " to 1h on every member, and restart one after the other. Clients can then"
+                                        + " read and watch one hour back.")));
     }
 
     private static boolean compactsItself(ClusterState seen) {
@@ -203,8 +203,8 @@ final class Quota implements Detector {
     }
 
     private static Cure larger(Database fullest) {
-        return new Cure.ByHand(
-                "If that frees too little, delete keys, or raise " + fullest.member().setting("quota-backend-bytes")
-                        + " on every member and restart one after the other.");
+        return new Cure.ByHand("If that frees too little, delete keys, or raise "
+                + fullest.member().setting("quota-backend-bytes")
+                + " on every member and restart one after the other.");
     }
 }

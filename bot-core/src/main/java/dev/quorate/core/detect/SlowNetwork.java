@@ -89,7 +89,7 @@ final class SlowNetwork implements Detector {
                         + new Leadership(first.one().seen()).unrest())
                 .curedBy(new Cure.ByHand(
                         "Measure it from " + first.one().host() + ". If ping is quick and loses nothing, suspect a"
- + " firewall that cuts connections, or a lack of CPU. If the distance is meant, raise "
+                                + " firewall that cuts connections, or a lack of CPU. If the distance is meant, raise "
                                 + first.one().setting("election-timeout")
                                 + " on every member to ten round trips or more.",
                         "ping -c 20 " + first.other().host()));

@@ -19,8 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-/// `diagnose [MEMBER]`: what is wrong, the evidence, what it means, and last the one thing to do.
 
+/// `diagnose [MEMBER]`: what is wrong, the evidence, what it means, and last the one thing to do.
 public record Diagnose() implements Question {
     /// More causes than these are only named. The attached file has all of them.
     private static final int EXPLAINED = 3;
@@ -70,7 +70,8 @@ public record Diagnose() implements Question {
         var before = Findings.in(first);
         var all = Findings.in(second);
         var fresh = all.stream()
-                .filter(finding -> finding.matters() && before.stream().noneMatch(finding::isLike))
+                .filter(finding -> finding.matters()
+                        && before.stream().filter(Finding::matters).noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
             return Optional.of(Report.of(List.of(

@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.question.Diagnose;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -227,6 +228,21 @@ final class LoadCausesTest {
                         .matters())
                 .isTrue();
         assertThat(ward.has(1, Metric.LEASES_REVOKED, 89_000).found()).isEmpty();
+    }
+
+    @Test
+    void a_note_that_the_second_sample_makes_a_warning_is_told() {
+        var first =
+                new Ward().has(1, Metric.LEASES_GRANTED, 90_000).atFirstSight().seen();
+        var second =
+                new Ward().goes(1, Metric.LEASES_GRANTED.word(), 90_000, 90_050).seen();
+
+        assertThat(new Diagnose()
+                        .followUp(Optional.empty(), first, second)
+                        .orElseThrow()
+                        .rows()
+                        .toString())
+                .contains("the number grows");
     }
 
     @Test
