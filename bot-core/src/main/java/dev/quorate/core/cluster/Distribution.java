@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 
 /// A Kubernetes distribution that manages etcd's members itself and has its own repair procedures.
 public enum Distribution {
@@ -73,13 +74,15 @@ public enum Distribution {
 
     /// Its own way to do what this runbook was asked for.
     public String instead(String runbook, boolean quorum) {
+        if (Set.of("start-member", "mount-disk", "fix-owner").contains(runbook)) {
+            return "Repair that node by hand, and start its service there. etcd starts with it.";
+        }
         if (!quorum) {
             return "If most members are gone for good: "
                     + using(runbook.equals("restore-cluster") ? restore : recovery);
         }
         return switch (runbook) {
-            case "restart-member", "start-member" ->
-                "It restarts etcd with its node: reboot that one, while all others are healthy.";
+            case "restart-member" -> "It restarts etcd with its node: reboot that one, while all others are healthy.";
             case "recover-cluster" -> "The cluster has its quorum, so there is nothing to recover.";
             case "restore-cluster" ->
                 "The cluster has its quorum, and a restore loses all that was written since the snapshot. "

@@ -73,6 +73,13 @@ public record Stray(EndpointView.Answered view, Member member, ClusterState rest
                 && (lineage.current().equals(Optional.of(view.status().clusterId())) || !lineage.accepts(health.id()));
     }
 
+    /// Whether it runs on the folder below a data disk that is not mounted.
+    public boolean lacksItsDisk() {
+        return rest.facts(host())
+                .filter(facts -> !facts.symptoms().absentMounts().isEmpty())
+                .isPresent();
+    }
+
     /// Whether a plan may set its data aside and let its host rejoin.
     public boolean canRejoin() {
         return !isAhead()

@@ -70,6 +70,12 @@ final class SplitCluster implements Detector {
                         ? "It was started with force-new-cluster."
                         : "A snapshot was restored there alone, or it began anew without its data.")
                 + " Clients of " + at + " see other data than the rest.";
+        if (stray.canRejoin() && stray.lacksItsDisk()) {
+            return finding.meaning(
+                            "Its data disk is not mounted, so etcd began anew in the folder below. What clients wrote"
+                                    + " there will not be in the cluster.")
+                    .curedBy(new Cure.Command("Mount the disk, and start etcd from it:", "mount disk on " + at));
+        }
         if (stray.canRejoin() && seen.unit(at).isPresent()) {
             return finding.meaning(meaning + " What they wrote there will not be in the cluster.")
                     .curedBy(new Cure.Command(

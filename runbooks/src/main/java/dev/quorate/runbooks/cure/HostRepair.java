@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Whereabouts;
@@ -65,10 +66,38 @@ record HostRepair(
         return ManifestCopies.on(
                 seen,
                 switch (seen.health()) {
-                    case ClusterHealth.Blind _ -> refusals.unclear(seen);
+                    case ClusterHealth.Blind _ ->
+                        Stray.in(seen)
+                                .filter(Stray::lacksItsDisk)
+                                .map(stray -> besideStray(ask, seen, stray, refusals, plan))
+                                .orElseGet(() -> refusals.unclear(seen));
                     case ClusterHealth.Clear health -> withQuorum(new PlanContext(ask, seen, health), refusals, plan);
                     case ClusterHealth.NoQuorum _ -> withoutQuorum(ask, seen, refusals, plan);
                 });
+    }
+
+    /// A member that lists only itself founds a cluster of its own on the empty folder below its disk.
+    private static Planned besideStray(
+            Ask ask, ClusterState seen, Stray stray, Refusals refusals, Function<HostRepair, Planned> plan) {
+        var now = new PlanContext(ask, stray.rest(), stray.health());
+        if (!stray.canRejoin() || !Named.member(now).equals(new Target.One(stray.member()))) {
+            return refusals.no(
+                    stray.host() + " runs a cluster of its own. " + stray.words(),
+                    "Ask `diagnose " + stray.host() + "` first.");
+        }
+        return EtcdHost.at(
+                stray.host(),
+                seen,
+                refusals,
+                place -> new HostRepair(
+                                ask,
+                                seen,
+                                refusals,
+                                place,
+                                stray.member().peerUrls().getFirst(),
+                                stray.health().id(),
+                                Arithmetic.of(stray.health()))
+                        .guarded(plan));
     }
 
     private static Planned withQuorum(PlanContext now, Refusals refusals, Function<HostRepair, Planned> plan) {
@@ -179,8 +208,15 @@ record HostRepair(
                 .orElseGet(() -> plan.apply(this));
     }
 
-    /// Only a quorum commits entries.
+    /// Refuses if members that do not answer me are seen to vote. Only a quorum commits entries.
     private Optional<Refusal> hidden() {
+        if (seen.health() instanceof ClusterHealth.Clear health
+                && !health.quorum().holds()
+                && place.unit().running()) {
+            return Optional.of(refusals.no(
+                    "The cluster has a quorum with members that do not answer me, and " + at() + " may be one of them.",
+                    "Stop nothing, and ask `diagnose`."));
+        }
         return Copies.growing(seen).stream()
                 .findFirst()
                 .map(host -> refusals.no(
@@ -202,12 +238,17 @@ record HostRepair(
         return place.address();
     }
 
+    private boolean isStray() {
+        return seen.health() instanceof ClusterHealth.Blind;
+    }
+
     HostView.Facts facts() {
         return place.host().facts();
     }
 
+    /// Whether its etcd serves clients as a member of this cluster.
     boolean serves() {
-        return !(new CureCheck.ServesNobody(at()).on(seen) instanceof Verdict.Holds);
+        return !isStray() && !(new CureCheck.ServesNobody(at()).on(seen) instanceof Verdict.Holds);
     }
 
     /// Returns the users who keep the unit's user from its data. Root needs no ownership, and a number has no name to
@@ -234,7 +275,8 @@ record HostRepair(
 
     /// An undo leaves etcd stopped, because its data has not been compared.
     Step hold() {
-        return HostSteps.hold(place, Risk.CHANGING, new CureCheck.ServesNobody(at()));
+        return HostSteps.hold(
+                place, Risk.CHANGING, isStray() ? new CureCheck.NotAhead(at()) : new CureCheck.ServesNobody(at()));
     }
 
     /// A repair of the held host. It stays done on the way back, so that the next look can read the member's data.
@@ -282,7 +324,7 @@ record HostRepair(
 
     /// A member that starts without a quorum answers nobody, so only its process can be seen.
     private Check started() {
-        if (seen.health() instanceof ClusterHealth.Clear) {
+        if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
             return new ClusterCheck.Answers(at(), place.unit().name(), peerUrl);
         }
         var after = members.after(new Change.Start(peerUrl)).quorum();

@@ -7,6 +7,8 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Cure;
@@ -20,6 +22,7 @@ import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -71,6 +74,11 @@ class MembershipFindingsTest {
         return scene;
     }
 
+    private static void unmount(SceneHost host) {
+        var mount = new Symptoms.AbsentMount("/dev/sdb1", host.dataPath, "", true);
+        host.symptoms = new Symptoms(List.of(mount), new TreeSet<>(), "", 0, new TreeSet<>(), List.of());
+    }
+
     private static Scene secondVoterAdded() {
         var scene = SceneFactory.OLD.of(1).unstarted(2).unconfigured(2);
         return scene.reading(
@@ -84,6 +92,10 @@ class MembershipFindingsTest {
         return Stream.of(
                 Arguments.of("cluster-of-its-own", apart(three(), OTHER, 41, 2), "replace member 10.0.1.2"),
                 Arguments.of("cluster-of-its-own", apart(three(), OTHER, 42, 2), ""),
+                Arguments.of(
+                        "cluster-of-its-own",
+                        apart(three(), OTHER, 1, 2).host(2, MembershipFindingsTest::unmount),
+                        "mount disk on 10.0.1.2"),
                 Arguments.of("cluster-of-its-own", apart(three(), Scene.CLUSTER, 30, 2), ""),
                 Arguments.of("split-cluster", apart(SceneFactory.OLD.of(5), OTHER, 30, 4, 5), ""),
                 Arguments.of("split-cluster", apart(SceneFactory.OLD.of(5), Scene.CLUSTER, 30, 4, 5), ""),

@@ -92,6 +92,24 @@ class ReplaceMembersTest {
     }
 
     @Test
+    void abort_during_the_second_joining_keeps_the_first_new_member() throws InterruptedException {
+        try (var bot = new RehearsalBot(new SimulatedCluster.Size(5, 0, 0))) {
+            bot.cluster.wipe(2);
+            bot.cluster.wipe(4);
+            bot.cluster.breakEtcd(4);
+            bot.runs("replace member 10.0.1.2,10.0.1.4");
+            bot.awaits(RunState.NEEDS_PERSON);
+
+            bot.says("alice", "abort");
+            bot.awaits(RunState.FAILED);
+
+            assertThat(bot.cluster.members())
+                    .extracting(Member::where)
+                    .containsExactlyInAnyOrder("10.0.1.1", "10.0.1.2", "10.0.1.3", "10.0.1.5");
+        }
+    }
+
+    @Test
     void only_a_comma_or_with_makes_it_the_plan_for_several() {
         var grammar = new Grammar(Runbooks.all());
 
