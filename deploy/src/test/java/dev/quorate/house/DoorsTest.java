@@ -81,7 +81,13 @@ final class DoorsTest {
         classes()
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage(CORE + ".", "java..", "javax.crypto..", "org.slf4j..", "org.jspecify..")
+                .resideInAnyPackage(
+                        CORE + ".",
+                        "java..",
+                        "javax.crypto..",
+                        "javax.security.auth.x500..",
+                        "org.slf4j..",
+                        "org.jspecify..")
                 .check(CompiledClasses.core());
     }
 
