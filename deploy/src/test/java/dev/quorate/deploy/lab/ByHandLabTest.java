@@ -39,7 +39,7 @@ final class ByHandLabTest {
         try (var bot = LabBot.ofTheLab()) {
             var person = new Person(bot, flavor.equals("kubeadm"));
             losesDisk(2);
-            awaits(bot, "2 healthy");
+            awaits(bot, "2 of 3 members are up");
             person.follows("replace member 10.0.1.2");
             isWhole(bot);
 
@@ -115,7 +115,10 @@ final class ByHandLabTest {
                 awaits(bot, "1 healthy");
             }
             for (var ask : all("^Ask me `([^`]+)`", step)) {
-                awaits(bot, " healthy, quorum");
+                Await.holds(
+                        "a quorum",
+                        SOON,
+                        () -> !bot.says("alice", "health").text().contains("without quorum"));
                 if (ask.startsWith("promote")) {
                     Await.holds("the promotion", SOON, () -> outcome(bot, ask).code() == 0);
                 } else {
