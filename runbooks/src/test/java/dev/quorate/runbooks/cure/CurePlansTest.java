@@ -123,7 +123,7 @@ class CurePlansTest {
                 noStart(
                         "it has another history",
                         stopped().host(2, host -> host.holds(40, 50, Shared.NO)),
-                        "another change"),
+                        "a different write"),
                 noStart(
                         "it is foreign",
                         withLog(new HostView.WalIdentity(Scene.id(2), new ClusterId(7))),
