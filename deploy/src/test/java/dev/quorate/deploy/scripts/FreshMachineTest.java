@@ -101,9 +101,9 @@ final class FreshMachineTest {
     void all_leaves_out_nothing() throws IOException, InterruptedException {
         assertThat(test("all").said())
                 .containsPattern("-Plab .* -Dtest.excludedGroups= ")
-                .contains("-Plong")
+                .contains("-Plong", "deploy/testbed/diagnoses")
                 .doesNotContain("LEFT OUT")
-                .endsWith("\n8 passed, 0 failed\n");
+                .endsWith("\n9 passed, 0 failed\n");
     }
 
     @Test
