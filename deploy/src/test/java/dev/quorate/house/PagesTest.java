@@ -60,6 +60,7 @@ final class PagesTest {
         for (var module : Tree.modules()) {
             files(module.resolve("src")).map(Path::toString).forEach(code::add);
         }
+        files(Tree.root().resolve("deploy/tools")).map(Path::toString).forEach(code::add);
         return code;
     }
 

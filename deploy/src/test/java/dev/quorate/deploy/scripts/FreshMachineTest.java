@@ -111,6 +111,7 @@ final class FreshMachineTest {
         program("deploy/demo", "exit 0");
         program("deploy/lab", "[ \"$3\" != bash ] || { shift 2; exec \"$@\"; }");
         program("deploy/testbed/proof", "echo lost; exit 1");
+        program("deploy/testbed/diagnoses", "exit 0");
         program("deploy/testbed/first-run", "echo installed");
         var ended = test();
         assertThat(ended.code()).isEqualTo(1);
