@@ -17,8 +17,8 @@ public record Colloquial(Grammar grammar, Known known) {
 
     private static final Pattern ADDRESSING = Pattern.compile("(?i)^(?:[@/]?quorate[:,]? +|/|please +)");
 
-    /// Whoever writes like this in words that we do not know is most likely in trouble.
-    private static final Pattern SHOUTED_OR_FOREIGN = Pattern.compile("!|[\\p{L}&&\\P{ASCII}]");
+    /// Whoever shouts, or writes a sentence or a script that we do not know, is most likely in trouble.
+    private static final Pattern URGENT = Pattern.compile("!|\\s\\S++\\s|[\\p{L}&&\\P{ASCII}]");
 
     /// A whole phrase in lower case, and the command for it.
     private static final List<Map.Entry<String, String>> SHORTHANDS = List.of(
@@ -75,17 +75,19 @@ public record Colloquial(Grammar grammar, Known known) {
                     .orElse(parsed);
         }
         var topics = new Topics(sentence, replies);
-        return pasted(text, sentence, replies)
-                .or(() -> tidied(text, parsed))
+        return tidied(text, parsed)
+                .or(() -> pasted(text, sentence, replies))
                 .or(() -> objection(sentence, replies))
                 .or(wishes::find)
                 .or(topics::particular)
+                .or(() -> consent(sentence, replies))
                 .or(wishes::unknown)
                 .or(topics::general)
                 .or(() -> Optional.of(replies.advice("I am here.", Grammar.FIRST_STEPS, "diagnose", "help"))
                         .filter(_ -> topics.isSmallTalk()))
                 .or(() -> Optional.of(replies.diagnosis(Optional.empty()))
-                        .filter(_ -> SHOUTED_OR_FOREIGN.matcher(text).find()))
+                        .filter(_ -> URGENT.matcher(text).find()
+                                && grammar.corrected(text).isEmpty()))
                 .orElse(parsed);
     }
 
@@ -169,6 +171,15 @@ public record Colloquial(Grammar grammar, Known known) {
                         "To stop a run before its next step, say `stop`. To see the open plans, say `status`.",
                         "status"))
                 : Optional.empty();
+    }
+
+    private static Optional<ParsedCommand> consent(Sentence sentence, Replies replies) {
+        return Optional.of(replies.advice(
+                        "These words are no vote.",
+                        "Use the buttons on the plan's card, or say `approve` and the plan's id. `status` shows the"
+                                + " open plans.",
+                        "status"))
+                .filter(_ -> sentence.has("approved?|deny"));
     }
 
     private static ParsedCommand withWarning(ParsedCommand reply) {

@@ -8,6 +8,9 @@ import java.util.Locale;
 final class HelpText {
     static final List<String> KINDS = List.of(Command.QUESTIONS, Command.PLANS, Command.DECISIONS);
 
+    /// The whole list must fit one message of Discord, so its few long commands push their summaries aside.
+    private static final int WIDEST = 17;
+
     private HelpText() {}
 
     static String of(List<Command> shown, boolean withHeadings) {
@@ -15,6 +18,7 @@ final class HelpText {
                 .mapToInt(command -> command.phrase().usage().length())
                 .max()
                 .orElse(1);
+        var padded = withHeadings ? Math.min(width, WIDEST) : width;
         var lines = new ArrayList<String>();
         for (var kind : KINDS) {
             if (withHeadings) {
@@ -24,7 +28,7 @@ final class HelpText {
                     .filter(command -> command.kind().equals(kind))
                     .forEach(command -> lines.add(String.format(
                             Locale.ROOT,
-                            "%-" + width + "s  %s",
+                            "%-" + padded + "s  %s",
                             command.phrase().usage(),
                             command.summary())));
         }

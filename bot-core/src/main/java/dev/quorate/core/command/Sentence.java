@@ -33,6 +33,7 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
                     "\\b(take|kick|throw) out\\b|\\bget rid of\\b=remove",
                     "\\b(shut ?down|power (off|cycle))\\b=reboot",
                     "\\bhand over\\b=transfer",
+                    "\\bhow full\\b=size",
                     "\\bon[ -]call\\b=oncall",
                     "\\bcontrol[ -]plane\\b=kubernetes",
                     "\\bgoing on\\b=happening",
@@ -162,9 +163,9 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
         return String.join(" ", clauses);
     }
 
-    /// Whether these terms stand somewhere in the text. `terms` is a regular expression.
-    boolean has(String terms) {
-        return Pattern.compile("(?<!\\S)(?:" + terms + ")(?!\\S)")
+    /// Whether one of these regular expressions matches whole terms somewhere in the text.
+    boolean has(String... terms) {
+        return Pattern.compile("(?<!\\S)(?:" + String.join("|", terms) + ")(?!\\S)")
                 .matcher(text())
                 .find();
     }

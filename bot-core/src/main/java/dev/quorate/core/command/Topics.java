@@ -2,73 +2,104 @@ package dev.quorate.core.command;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Finds the question that somebody asks in their own words. A wrong guess costs little here, since a question changes
 /// nothing. So a few terms decide, and whatever else is about the cluster gets the diagnosis.
 record Topics(Sentence sentence, Replies replies) {
     private static final Pattern VERSION = Pattern.compile("(?<!\\S)v?\\d\\.\\d+(\\.\\d+)?(?!\\S)");
     private static final String TROUBLE = "trouble|error|why|not";
-    private static final String ABOUT_THE_CLUSTER =
-            TROUBLE + "|help|fix|state|happened|should|etcd|kubernetes|members?|master|leader|db|disk|space|alarm"
-                    + "|certificate|logs|recover|restore|@\\d+|how is|what (?:(?:can|do|i|to) )+do";
+    private static final String THE_CLUSTER =
+            "etcd|kubernetes|members?|master|leader|db|disk|space|alarm|certificate|@\\d+";
+    private static final String WHAT_NOW =
+            "^(?:what(?: is)?(?: next| happened)?|where is i|what (?:(?:can|do|should|i|to) )+do(?: next)?)$";
 
-    /// A question that has an answer of its own.
+    /// A question that has an answer of its own. With a word of trouble in it, most are a case for the diagnosis.
     Optional<ParsedCommand> particular() {
-        if (sentence.has("logs|(?:last|show) error (?:on )?@0")
-                && (!sentence.has("trouble|^logs (?:say|says|show)")
-                        || sentence.has("^(?:(?:can|i|need) )*(?:show|logs|fix logs)|show (?:\\S+ ){0,3}logs"))) {
+        if (asksForLogs()) {
             return Optional.of(sentence.host()
                     .map(host -> replies.answer("logs " + host))
                     .orElseGet(() -> replies.pickMember("logs")));
         }
+        return aboutTheBot()
+                .map(replies.grammar()::parse)
+                .or(() -> sentence.has(TROUBLE)
+                        ? Optional.empty()
+                        : fact().map(replies::answer).or(this::upgrade));
+    }
+
+    /// `logs of node2, it is down` does; `the logs say timeout` does not.
+    private boolean asksForLogs() {
+        var isRequest = sentence.has("^(?:(?:can|i|need) )*(?:show|logs|fix logs)", "show (?:\\S+ ){0,3}logs");
+        var isReport = sentence.has("^logs (?:say|says|show|is)") || (sentence.has("trouble") && !isRequest);
+        return sentence.has("logs", "(?:last|show) error (?:on )?@0") && !isReport;
+    }
+
+    private Optional<String> aboutTheBot() {
         if (sentence.has(
-                "who (?:is )?i|(?:can|is) i (?:allowed |to )*approve|^(?:show |what is )?permissions$|why (?:not i|i"
-                        + " not|can i not) approve")) {
-            return Optional.of(replies.grammar().parse("whoami"));
+                "who (?:is )?i",
+                "(?:can|is|not) i (?:allowed |to |not )*approve",
+                "^(?:show |what is )?permissions$")) {
+            return Optional.of("whoami");
         }
-        if (sentence.has(
-                "who (?:\\S+ ){0,5}approve|^(?:show )?approve$|how many (?:\\S+ ){0,3}(?:approve|plans i need)")) {
-            return Optional.of(replies.grammar().parse("approvers"));
+        if (sentence.has("who (?:\\S+ ){0,5}approve", "^(?:show )?approve$", "how many (?:\\S+ ){0,3}approve")) {
+            return Optional.of("approvers");
         }
-        if (sentence.has("what can do$|what do do$|^who is$|^what is$|commands|how (?:\\S+ ){0,2}use")) {
-            return Optional.of(replies.grammar().parse("help"));
+        if (sentence.has("what (?:can|do) do$", "^(?:who|what) is$", "commands", "how (?:\\S+ ){0,2}use")) {
+            return Optional.of("help");
         }
-        return sentence.has(TROUBLE)
-                ? Optional.empty()
-                : fact().map(replies::answer).or(this::upgrade);
+        return Stream.of("approve", "deny", "stop", "abort", "resume", "retry")
+                .filter(word -> sentence.has("how (?:\\S+ ){0,2}" + word))
+                .findFirst()
+                .map("help "::concat)
+                .or(() -> Optional.of("status")
+                        .filter(_ -> sentence.has("plans")
+                                && !sentence.has(THE_CLUSTER + "|last|history|did|approved?|deny")));
     }
 
     private Optional<String> fact() {
-        if (sentence.has("snapshots|snapshot") && !sentence.has("remove")) {
+        if (sentence.has("snapshots?") && !sentence.has("remove")) {
             return Optional.of("snapshots");
         }
-        if (sentence.has("history|who did|did who|what (?:\\S+ ){0,2}did|last"
-                + " (?:plans|take|transfer|changes|actions|operations|fix|repairs)|happened last|when .*did")) {
+        if (sentence.has(
+                "history",
+                "who (?:did|approved)",
+                "did who",
+                "what (?:\\S+ ){0,2}did",
+                "when .*did",
+                "happened last",
+                "last (?:plans|take|transfer|changes|actions|operations|fix|repairs)")) {
             return Optional.of("history");
         }
-        if (sentence.has("plans|how far|how long|is (?:\\S+ )?(?:finished|do)$")) {
+        if (sentence.has("how (?:far|long)", "is (?:\\S+ )?(?:finished|did)$") && !sentence.has(THE_CLUSTER)) {
             return Optional.of("status");
         }
-        if (sentence.has("version|^is (?:i|etcd) (?:on|state) v?\\d\\.\\S+") && !sentence.has("upgrade")) {
+        if (sentence.has("version", "^is (?:i|etcd) (?:on|state) v?\\d\\.\\S+") && !sentence.has("upgrade")) {
             return Optional.of("version");
         }
-        if (sentence.has("size|how much (?:\\S+ )?(?:space|db)") && !sentence.has("disk|memory|cpu")) {
+        if (sentence.has("size", "how much (?:\\S+ )?(?:space|db)") && !sentence.has("disk|memory|cpu")) {
             return Optional.of("size");
         }
-        if (sentence.has("clusters") && !sentence.has("state")) {
+        if (sentence.has("state")) {
+            return Optional.empty();
+        }
+        if (sentence.has("clusters")) {
             return Optional.of("clusters");
         }
-        if (sentence.has("(?:who|what|where|show|is) (?:\\S+ ){0,4}leader|who is master|^leader$|member ids?|ids?"
-                        + " on|(?:show|how many|what|who is) (?:all |etcd |is )*members?$|how many"
-                        + " members|members? show|who is on etcd")
-                && !sentence.has("state")) {
+        if (sentence.has(
+                "(?:who|what|where|show|^is) (?:\\S+ ){0,4}leader",
+                "^leader$",
+                "who is (?:master|on etcd)",
+                "member ids?",
+                "ids? on",
+                "members? show",
+                "how many members",
+                "(?:show|what|who is) (?:all |etcd |is )*members?$")) {
             return Optional.of("members");
         }
         return Optional.of("brief")
-                .filter(_ -> replies.known().hasOpenRun().getAsBoolean()
-                        && sentence.hosts().isEmpty()
-                        && sentence.has("^(?:what(?: is)?(?: next| happened)?|where is i|what"
-                                + " (?:(?:can|do|should|i|to) )+do(?: next)?)$"));
+                .filter(_ ->
+                        sentence.has(WHAT_NOW) && replies.known().hasOpenRun().getAsBoolean());
     }
 
     private Optional<ParsedCommand> upgrade() {
@@ -94,7 +125,8 @@ record Topics(Sentence sentence, Replies replies) {
 
     /// A cry for help, a complaint, or a question about the state.
     Optional<ParsedCommand> general() {
-        return sentence.has(ABOUT_THE_CLUSTER + "|^what(?: is)?(?: next)?$|^where is i$")
+        return sentence.has(
+                        TROUBLE, THE_CLUSTER, WHAT_NOW, "help|fix|state|happened|should|logs|recover|restore|how is")
                 ? Optional.of(replies.diagnosis(sentence.member()))
                 : Optional.empty();
     }

@@ -62,7 +62,7 @@ final class Vocabulary {
         happened: happen happens happening
         etcd: etcd3 cluster
         clusters:
-        kubernetes: k8s k3s kube kubectl kubeadm kubelet apiserver api patroni dcs controlplane production
+        kubernetes: pods k8s k3s kube kubectl kubeadm kubelet apiserver api patroni dcs controlplane production
         member: node host server machine instance peer vm pod voter learner follower
         members: nodes hosts servers machines instances peers masters voters memberlist
         leader: leadership lead leads leading primary
@@ -72,7 +72,8 @@ final class Vocabulary {
         logs: log tail journal journalctl logfile syslog
         history: audit
         plans: plan runs pending waiting progress approvals
-        approve: approver approvers approves approval authorize oncall
+        approved:
+            approve: approver approvers approves approval authorize oncall
         permissions: permission rights role
         owner: ownership
         url: urls
@@ -94,7 +95,7 @@ final class Vocabulary {
         trouble: full nospace exceeded expired expire expires expiring corrupt corrupted corruption wiped
         trouble: unhealthy unreachable unavailable unstable degraded notready refused denied readonly flapping
         trouble: restarting restarts oom oomkilled killed stopped split election elections inconsistent mismatch
-        trouble: mistake accident accidentally wrong bad weird strange sick red fire problem problems issue issues outage incident disaster
+        trouble: screwed borked unresponsive mistake accident accidentally wrong bad weird strange sick red fire problem problems issue issues outage incident disaster
         trouble: emergency urgent critical alert alerts firing paged pager wtf omg damn shit fuck fucked ugh
         """;
 

@@ -48,7 +48,6 @@ final class TiredWordsTest {
         "restart, `restart member 10.0.1.1`",
         "help, say `diagnose`",
         "help me, 10.0.1.2",
-        "snapshot because we Upgrade, because we Upgrade",
         "replace member 10.0.1.2 its disk won't spin, `replace member 10.0.1.2 because its disk won't spin`",
         "stop?, No run is under way",
         "who's on call?, needs 1 of etcd-oncall: alice"
@@ -67,6 +66,12 @@ final class TiredWordsTest {
         var plan = bot.plan("replace member 10.0.1.2 because it died");
         assertThat(bot.refusal("bob", typed)).contains("`" + verb + " " + plan);
         assertThat(bot.record()).hasSize(1);
+    }
+
+    @Test
+    void a_shorthand_keeps_its_reason() throws InterruptedException {
+        var card = ((Notice.CardShown) bot.reply("alice", "snapshot because we Upgrade")).card();
+        assertThat(card.request().plan().ask().reason()).contains("we Upgrade");
     }
 
     @Test
