@@ -53,7 +53,7 @@ final class DiscordStoryTest {
         var card = stage.discord().message(OPS, stage.card()).orElseThrow();
         assertThat(card.findValues("custom_id")).isEmpty();
         assertThat(FakeDiscord.readsWithoutEmbeds(card)).startsWith("**Done: replace member 10.0.1.2");
-        Waiting.until("the summary", () -> discord.transcript(stage.card()).contains("Left to do"));
+        Waiting.until("the summary", () -> discord.transcript(stage.card()).contains("Result:"));
         var thread = discord.messages(stage.card()).stream()
                 .filter(one -> one.path("type").asInt() == 0)
                 .toList();

@@ -180,7 +180,7 @@ final class DiscordLabTest {
 
     private static void isToldToItsEnd(FakeDiscord discord, ObjectNode card) throws InterruptedException {
         var id = card.path("id").asText();
-        Await.holds("the end on Discord", RUN, () -> discord.transcript(OPS).contains("Left to do"));
+        Await.holds("the end on Discord", RUN, () -> discord.transcript(OPS).contains("Result:"));
         Await.holds("the picture on Discord", RUN, () -> discord.transcript(OPS).contains(".png"));
         Await.holds("the end on its card", RUN, () -> ended(discord.message(OPS, id)));
         assertThat(discord.transcript(OPS))
@@ -197,7 +197,7 @@ final class DiscordLabTest {
 
     private static void isToldToItsEnd(FakeSlack slack, String card) throws InterruptedException {
         Await.holds(
-                "the end in Slack", RUN, () -> slack.transcript(CHANNEL, card).contains("Left to do"));
+                "the end in Slack", RUN, () -> slack.transcript(CHANNEL, card).contains("Result:"));
         Await.holds(
                 "the picture in Slack",
                 RUN,

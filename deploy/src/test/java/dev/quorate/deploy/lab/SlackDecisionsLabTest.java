@@ -36,7 +36,7 @@ final class SlackDecisionsLabTest {
             room.clicks(SlackRoom.CAROL, card, "resume");
             room.reads(card, "Done:", SlackRoom.RUN);
             room.reads(card, ".png]", SlackRoom.RUN);
-            room.reads(card, "Left to do", SlackRoom.RUN);
+            room.reads(card, "Result:", SlackRoom.RUN);
             assertThat(room.thread(card))
                     .containsSubsequence(
                             "approved by bob",
@@ -82,7 +82,7 @@ final class SlackDecisionsLabTest {
             room.clicks(SlackRoom.ALICE, card, "abort");
             room.reads(card, "Aborted:", SlackRoom.RUN);
             room.reads(card, ".png]", SlackRoom.RUN);
-            room.reads(card, "Left to do", SlackRoom.RUN);
+            room.reads(card, "Result:", SlackRoom.RUN);
             assertThat(room.thread(card))
                     .containsSubsequence("Needs a person: step", "<@" + SlackRoom.BOB + ">", "alice aborts", "back");
             room.cardEnds(card, "Aborted");
@@ -110,7 +110,7 @@ final class SlackDecisionsLabTest {
             room.fillsIn(SlackRoom.CAROL, card, "approve-in-words", Map.of("reason", "I agree", "cluster", "lab"));
             room.reads(card, "Done:", SlackRoom.RUN);
             room.reads(card, ".png]", SlackRoom.RUN);
-            room.reads(card, "Left to do", SlackRoom.RUN);
+            room.reads(card, "Result:", SlackRoom.RUN);
             assertThat(room.thread(card))
                     .containsSubsequence("bob approved", "approved by bob, carol", "Done:")
                     .contains(why);

@@ -48,7 +48,7 @@ final class SlackLabTest {
         room.slack().cutSockets();
         room.reads(card, "Done:", SlackRoom.RUN);
         room.reads(card, ".png]", SlackRoom.RUN);
-        room.reads(card, "Left to do", SlackRoom.RUN);
+        room.reads(card, "Result:", SlackRoom.RUN);
         room.cardEnds(card, "Done");
         assertThat(room.thread(card))
                 .containsSubsequence("Running: approved by bob", "Verified: step 3 of", "Verified: step 10 of", "Done:")

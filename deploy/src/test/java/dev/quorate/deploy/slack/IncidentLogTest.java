@@ -62,8 +62,8 @@ final class IncidentLogTest {
         assertThat(card(plan, "Aborted"))
                 .contains("3 Remove the member (no way back) ✅", "10 Promote (not run)")
                 .doesNotContain("can lose 1", "undo:");
-        assertThat(message("Left to do"))
-                .contains("Aborted: ", "Left to do: 10.0.1.2 is no longer a member", "add member");
+        assertThat(message("Result:"))
+                .contains("Aborted: ", "10.0.1.2 is no longer a member", "add member");
 
         bob.forges(ROOM, plan.card(), "stop", plan.digest());
 
@@ -79,7 +79,7 @@ final class IncidentLogTest {
         bob.forges(ROOM, plan.card(), "approve", plan.digest());
 
         assertThat(whisper("count")).contains("Yes, your approval is counted");
-        assertThat(message("Left to do")).contains("Snapshot: beta-").doesNotContain("Verified");
+        assertThat(message("Result:")).contains("Snapshot: beta-").doesNotContain("Verified");
     }
 
     @Test

@@ -74,7 +74,7 @@ final class SlackAndConsoleTest {
         Waiting.until(
                 "the last line",
                 A_RUN,
-                () -> stage.slack().transcript(SlackFixture.OPS, plan.root()).contains("Left to do"));
+                () -> stage.slack().transcript(SlackFixture.OPS, plan.root()).contains("Result:"));
         var others = stage.slack().messages(SlackFixture.OPS).stream()
                 .filter(message -> message.has("bot_id") || message.has("app_id"))
                 .filter(message -> !ts(message).equals(plan.card()))

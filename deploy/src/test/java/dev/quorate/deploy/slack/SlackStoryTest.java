@@ -83,7 +83,7 @@ final class SlackStoryTest {
                 () -> ThreadPicture.awaitLines(stage.scene().store(), "slack"));
         Waiting.until("the picture", () -> slack.transcript(ROOM).contains(".png"));
         var thread = told(plan, carol);
-        assertThat(thread.getLast().get("text").getAsString()).contains("Left to do");
+        assertThat(thread.getLast().get("text").getAsString()).contains("Result:");
         var lines = picture.column("Thread").told(thread, slack::file);
         picture.save("slack");
         ThreadPicture.isShort("Slack", thread.size(), lines);
@@ -162,11 +162,11 @@ final class SlackStoryTest {
                         "approved by bob",
                         "step 3 of",
                         "step 10 of",
-                        "Left to do",
+                        "Result:",
                         "<@" + asker.id() + ">",
                         "<@" + bob.id() + ">")
                 .containsOnlyOnce("step 3 of")
-                .containsOnlyOnce("Left to do");
+                .containsOnlyOnce("Result:");
         return thread;
     }
 

@@ -130,12 +130,12 @@ final class ReleasedThreadsTest {
                         "step 5 of 14: added",
                         "step 6 of 14: Write",
                         "step 10 of 14",
-                        "Left to do")
-                : List.of("waiting for approval", "step 3 of 14", "step 10 of 14", "Left to do");
+                        "Result:")
+                : List.of("waiting for approval", "step 3 of 14", "step 10 of 14", "Result:");
         assertThat(thread).containsSubsequence(lines);
         lines.forEach(line -> assertThat(thread).containsOnlyOnce(line));
         // People are called where they spoke: bob in Slack, and alice in Discord for `halfway`, else in Slack.
-        var end = thread.substring(thread.indexOf("Left to do"));
+        var end = thread.substring(thread.indexOf("Result:"));
         var isSlack = chat.equals("slack");
         assertThat(end.contains("<@" + id(BOB, chat) + ">")).isEqualTo(isSlack);
         assertThat(end.contains("<@" + id(ALICE, chat) + ">")).isEqualTo(isSlack == cluster.equals("waiting"));
