@@ -110,7 +110,7 @@ final class Ledger {
         journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event(), end -> {
             var notices = endpointChooser.notices(entry.event(), after, end);
             var before = open.getOrDefault(entry.run(), after);
-            told.addAll(ThreadLines.abridged(entry.event(), before, after, notices));
+            told.addAll(ThreadLines.abridged(entry.event(), before, after, end, notices));
             attested.addAll(checkpoints.notices(after, end));
             return Stream.concat(
                             after.places().stream()

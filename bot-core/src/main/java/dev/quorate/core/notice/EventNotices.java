@@ -124,7 +124,7 @@ public final class EventNotices {
 
     /// Adds the checkpoint, so that the chat keeps a copy that the record's owner cannot change. What is left to do
     /// stays at the end.
-    private static String withCheckpoint(String summary, Checkpoint sealed) {
+    static String withCheckpoint(String summary, Checkpoint sealed) {
         var parts = summary.split("\n", 2);
         return sealed.equals(Checkpoint.EMPTY)
                 ? summary

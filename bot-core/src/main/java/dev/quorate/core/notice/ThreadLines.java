@@ -2,11 +2,13 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Selects the notices of an event for the thread of a chat with editable cards: one line for each change of state.
@@ -59,9 +61,12 @@ public final class ThreadLines {
     }
 
     /// Returns all that is `told`, each line of the run with what a thread shows in its place. Votes stay as they are,
-    /// because they are the answer to whoever typed them.
-    public static List<Notice> abridged(RunEvent event, Progress before, Progress now, List<Notice> told) {
+    /// because they answer whoever typed them. The end keeps its checkpoint, since a terminal gets no file.
+    public static List<Notice> abridged(
+            RunEvent event, Progress before, Progress now, Checkpoint sealed, List<Notice> told) {
         var thread = of(event, before, now, "", told);
+        Function<Notice, String> brief = line ->
+                event instanceof RunEvent.Closed ? EventNotices.withCheckpoint(line.text(), sealed) : line.text();
         return told.stream()
                 .map(notice -> thread.contains(notice) || notice instanceof Notice.VoteCast
                         ? notice
@@ -69,7 +74,7 @@ public final class ThreadLines {
                                 notice,
                                 thread.stream()
                                         .filter(notice.getClass()::isInstance)
-                                        .map(Notice::text)
+                                        .map(brief)
                                         .findFirst()
                                         .orElse("")))
                 .toList();

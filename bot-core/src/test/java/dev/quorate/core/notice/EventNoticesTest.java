@@ -57,6 +57,41 @@ class EventNoticesTest {
         }
     }
 
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("walks")
+    void a_terminal_gets_every_line_and_shows_those_of_a_thread(String walk) {
+        var entries = SampleRuns.entries(walk);
+        for (var count = 2; count <= entries.size(); count++) {
+            var event = entries.get(count - 1).event();
+            var before = Progress.of(entries.subList(0, count - 1));
+            var now = Progress.of(entries.subList(0, count));
+            var told = told(entries, count);
+            var abridged = ThreadLines.abridged(event, before, now, Checkpoint.EMPTY, told);
+            assertThat(abridged)
+                    .map(notice -> notice instanceof Notice.Abridged(var whole, _) ? whole : notice)
+                    .isEqualTo(told);
+            assertThat(shown(abridged)).isEqualTo(shown(ThreadLines.of(event, before, now, "slack", told)));
+        }
+    }
+
+    @Test
+    void the_end_of_a_run_keeps_its_checkpoint_in_a_terminal() {
+        var entries = SampleRuns.entries("permitted did:1 closed:failed");
+        var now = Progress.of(entries);
+        var sealed = Checkpoint.of("7:" + "a".repeat(32) + ":" + "b".repeat(32)).orElseThrow();
+        assertThat(shown(ThreadLines.abridged(
+                        entries.getLast().event(), now, now, sealed, told(entries, entries.size()))))
+                .anyMatch(text -> text.contains(sealed.text()));
+    }
+
+    private static List<String> shown(List<Notice> notices) {
+        return notices.stream()
+                .filter(notice -> !(notice instanceof Notice.VoteCast))
+                .map(notice -> notice instanceof Notice.Abridged(_, var brief) ? brief : notice.text())
+                .filter(text -> !text.isEmpty())
+                .toList();
+    }
+
     @Test
     void no_kind_of_event_is_without_a_sample_here() {
         var walked = walks().flatMap(walk -> SampleRuns.entries(walk).stream())

@@ -14,8 +14,8 @@ import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.forgery.ThreadPicture;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +58,8 @@ final class DiscordStoryTest {
                 .filter(one -> one.path("type").asInt() == 0)
                 .toList();
         assertThat(thread.get(thread.size() - 2).toString()).contains(".png");
-        var lines = picture.column("Thread").told(List.of(card), discord::file) + picture.told(thread, discord::file);
+        var lines = picture.column("Thread")
+                .told(Stream.concat(Stream.of(card), thread.stream()).toList(), discord::file);
         picture.save("discord");
         ThreadPicture.isShort("Discord", 1 + thread.size(), lines);
         assertNothingForbidden();

@@ -91,6 +91,10 @@ final class ChatColumn {
         y += 3;
     }
 
+    void gap() {
+        y += 8;
+    }
+
     void heading(String text) {
         y += 3;
         wrapped(BOLD + text.replace(BOLD, ""), 18, theme.ink);

@@ -50,13 +50,15 @@ public final class ThreadPicture {
     /// there are to read, a file being one.
     public int told(List<?> messages, Function<String, byte[]> files) throws IOException {
         lines = 0;
-        var isNamed = false;
+        var count = 0;
         for (var message : messages) {
             var json = new ObjectMapper().readTree(message.toString());
             var attached = json.path(json.has("files") ? "files" : "attachments");
-            if (!isNamed) {
+            // A chat names the speaker once for a series of messages. The first one starts the thread.
+            if (count++ < 2) {
                 column().speaker("Quorate", true);
-                isNamed = true;
+            } else {
+                column().gap();
             }
             markdown(json.path("content").asText());
             json.path(json.has("blocks") ? "blocks" : "components").forEach(this::draw);

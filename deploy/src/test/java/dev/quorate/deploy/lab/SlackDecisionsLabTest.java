@@ -84,7 +84,7 @@ final class SlackDecisionsLabTest {
             room.reads(card, ".png]", SlackRoom.RUN);
             room.reads(card, "Result:", SlackRoom.RUN);
             assertThat(room.thread(card))
-                    .containsSubsequence("Needs a person: step", "<@" + SlackRoom.BOB + ">", "alice aborts", "back");
+                    .containsSubsequence("Needs a person: step", "<@" + SlackRoom.BOB + ">", "alice said", "Aborted:");
             room.cardEnds(card, "Aborted");
             assertThat(room.slack().violations()).isEmpty();
         } finally {

@@ -62,8 +62,7 @@ final class IncidentLogTest {
         assertThat(card(plan, "Aborted"))
                 .contains("3 Remove the member (no way back) ✅", "10 Promote (not run)")
                 .doesNotContain("can lose 1", "undo:");
-        assertThat(message("Result:"))
-                .contains("Aborted: ", "10.0.1.2 is no longer a member", "add member");
+        assertThat(message("Result:")).contains("Aborted: ", "10.0.1.2 is no longer a member", "add member");
 
         bob.forges(ROOM, plan.card(), "stop", plan.digest());
 

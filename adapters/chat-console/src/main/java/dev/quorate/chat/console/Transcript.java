@@ -56,7 +56,8 @@ final class Transcript {
         if (!line.json().has(ChatLine.BRIEF)) {
             lines.addAll(shown(line, line.text("text")));
         } else if (!line.text(ChatLine.BRIEF).isEmpty()) {
-            lines.addAll(shown(line, line.text(ChatLine.BRIEF)));
+            lines.addAll(
+                    shown(line, (line.kind().equals("step") ? line.state() + ": " : "") + line.text(ChatLine.BRIEF)));
         }
         return lines;
     }

@@ -96,7 +96,7 @@ final class ConsoleClientTest {
         try (var _ = halting()) {
             assertThat(said("retry")).isEqualTo(4);
             assertThat(out()).isEqualTo("""
-                02:11:40 UTC step 1 in short
+                02:11:40 UTC verified: step 1 in short
                 02:11:40 UTC | 10.0.1.2 etcd2.service: bind: address already in use
                 02:11:40 UTC needs-person: plan PLAN
                 """.replace("PLAN", Samples.PLAN));
