@@ -42,7 +42,7 @@ class SecondGenerationTroubleTest {
             bot.outcome();
             var told = bot.told();
             bot.says("bob", "abort");
-            assertThat(bot.outcomeAfter(told).text()).contains("Not undone: step", "First ask `health`");
+            assertThat(bot.outcomeAfter(told).text()).contains("Steps 1 to 18 were not undone", "First ask `health`");
             bot.cluster.repairEtcd(2);
             assertThat(bot.answer("bob", "health")).contains("2 voters, 2 healthy");
         }

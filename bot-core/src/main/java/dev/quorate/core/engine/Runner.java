@@ -77,9 +77,10 @@ final class Runner {
             ledger.reportFailure(
                     run,
                     "Run " + run
-                            + " is halted, because its record cannot be written. I run nothing that is not on record. "
+                            + " is halted, because its record cannot be written: "
                             + e.getMessage()
-                            + ". Once that is fixed, the run continues within a minute.");
+                            + ". I run nothing that is not on record. Once that is fixed, the run continues within a"
+                            + " minute.");
         } catch (RuntimeException e) {
             LOG.error("run {} met a bug", run, e);
             var _ = halts.needsPerson(

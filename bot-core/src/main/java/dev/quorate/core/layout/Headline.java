@@ -67,7 +67,7 @@ public final class Headline {
 
     private static String running(Card card) {
         if (card.mark().isBack()) {
-            return "Taking back step " + Math.max(1, card.mark().step()) + " of " + steps(card);
+            return "Undoing step " + Math.max(1, card.mark().step()) + " of " + steps(card);
         }
         if (card.now().stopping()) {
             return "Stopping after " + step(card);

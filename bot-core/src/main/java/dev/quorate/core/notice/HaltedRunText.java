@@ -165,7 +165,7 @@ public final class HaltedRunText {
         if (kept.size() <= MOST_NAMED || last < 1 || !progress.stays(last)) {
             return " Not undone: " + titles(progress, kept.stream().mapToInt(Integer::intValue)) + ".";
         }
-        return " Steps 1 to " + last + " stay done."
+        return " Steps 1 to " + last + " were not undone."
                 + (progress.left().isEmpty() ? "" : " Not undone: " + titles(progress, left(progress)) + ".");
     }
 

@@ -40,7 +40,7 @@ class DataComparisonTest {
                     assertThat(different.odd()).isEmpty();
                     assertThat(different.words())
                             .startsWith("the voters hold different data and no majority agrees: 10.0.1.1 at");
-                    assertThat(different.instead()).startsWith("Remove and replace none of them yet");
+                    assertThat(different.instead()).startsWith("Do not remove or replace any member yet");
                 });
     }
 

@@ -157,7 +157,7 @@ class GuardTest {
                 .map(Guard.Objection::instead)
                 .get()
                 .asString()
-                .contains("ask `replace member 10.0.1.3`");
+                .contains("Ask `replace member 10.0.1.3`");
     }
 
     @Test
@@ -267,7 +267,7 @@ class GuardTest {
                 .contains("etcdctl alarm disarm");
         assertThat(instead(add, Scene.of(3).alarm(Scene.id(1), Alarm.Kind.CORRUPT)))
                 .startsWith("I see no majority with the same data");
-        assertThat(instead(removal, Scene.of(3).silent(2))).startsWith("fix that first");
+        assertThat(instead(removal, Scene.of(3).silent(2))).startsWith("Ask `health`, and fix that first");
     }
 
     @Test

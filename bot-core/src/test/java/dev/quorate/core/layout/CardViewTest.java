@@ -40,10 +40,10 @@ final class CardViewTest {
                     Back up            1 Snapshot from 10.0.1.3
                     Take out 10.0.1.2  2 Stop etcd   3 Remove the member (no way back)   4 Move its data aside
                     Rejoin 10.0.1.2    5 Add a learner   6 Write its settings   7 Unmask   8 Start   9 Catch up   10 Promote
-                    Verify             11 Check health   12-13 Remove the settings   14 Verify that 10.0.1.2 will rejoin \
-                    after a restart
-                    Note               it is down: connection refused; etcd2.service is activating (auto-restart), \
-                    restarted 12 times\
+                    Verify             11 Check health   12-13 Remove the settings   14 Verify that 10.0.1.2 will \
+                    rejoin after a restart
+                    Note               10.0.1.2 is down: connection refused. etcd2.service is activating (auto-restart), \
+                    restarted 12 times.\
                     """);
     }
 

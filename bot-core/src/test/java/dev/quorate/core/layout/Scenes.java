@@ -104,8 +104,8 @@ public final class Scenes {
                 "replace-member",
                 reason.isEmpty() ? Optional.empty() : Optional.of(reason),
                 List.of(seat(1, true), seat(2, false), seat(3, true)),
-                List.of("it is down: connection refused; etcd2.service is activating (auto-restart), restarted 12"
-                        + " times"),
+                List.of("10.0.1.2 is down: connection refused. etcd2.service is activating (auto-restart), restarted"
+                        + " 12 times."),
                 List.of(
                         snapshot(3),
                         fence(focus),
@@ -150,7 +150,7 @@ public final class Scenes {
                 "recover-cluster",
                 Optional.empty(),
                 List.of(seat(1, false), seat(2, false), seat(3, false)),
-                List.of("what only 10.0.1.2 and 10.0.1.3 had is lost: everything after revision 41270 of 02:09:12 UTC"),
+                List.of("Writes that never reached 10.0.1.1 will be lost. All writes on 10.0.1.1 are kept."),
                 steps);
     }
 
@@ -228,7 +228,7 @@ public final class Scenes {
                 host.value(),
                 new Action.Fence(host, UNIT),
                 new HostCheck.Fenced(host, UNIT),
-                "unmask and start",
+                "start etcd on " + host + " again",
                 new Action.UnmaskAndStart(host, UNIT));
     }
 
@@ -250,7 +250,7 @@ public final class Scenes {
                 host.value(),
                 new Action.SetAside(host, "/var/lib/etcd2", "quorate-20261122T021140Z"),
                 new HostCheck.NoData(host, "/var/lib/etcd2"),
-                "rename back",
+                "move the data on " + host + " back",
                 new Action.PutBack(host, "/var/lib/etcd2", "quorate-20261122T021140Z"));
     }
 
@@ -260,7 +260,7 @@ public final class Scenes {
                 host(host).value(),
                 new Action.AddLearner(url(host, 2380)),
                 new ClusterCheck.Joined(url(host, 2380), true),
-                "remove it again",
+                "remove the new member " + host(host),
                 new Action.RemoveAdded(url(host, 2380)));
     }
 
@@ -270,7 +270,7 @@ public final class Scenes {
                 host.value(),
                 new Action.WriteDropIn(host, UNIT, DROP_IN, CONTENT),
                 new HostCheck.DropInOnDisk(host, DROP_IN, Fingerprint.sha256(CONTENT)),
-                "delete it",
+                "delete the drop-in on " + host,
                 new Action.RemoveDropIn(host, UNIT, DROP_IN));
     }
 
@@ -280,7 +280,7 @@ public final class Scenes {
                 host.value(),
                 new Action.UnmaskAndReload(host, UNIT),
                 new HostCheck.Unmasked(host, UNIT),
-                "mask it again",
+                "mask etcd2.service on " + host + " again",
                 new Action.Fence(host, UNIT));
     }
 
@@ -290,7 +290,7 @@ public final class Scenes {
                 host(host).value(),
                 new Action.Start(host(host), UNIT, url(host, 2380)),
                 new ClusterCheck.Answers(host(host), UNIT, url(host, 2380)),
-                "stop it, set what it has aside",
+                "stop etcd on " + host(host) + " and move its new data aside",
                 new Action.Fence(host(host), UNIT));
     }
 
@@ -302,13 +302,13 @@ public final class Scenes {
                 new ClusterCheck.NoneAnswers(),
                 new Action.StartAlone(host(host), UNIT, url(host, 2380)),
                 new ClusterCheck.StandsAlone(member(host)),
-                new Undo.Impossible("the others are out of its list; the copies stay"),
+                new Undo.Impossible("the backup lacks the writes made since it started alone"),
                 120);
     }
 
     public static Step copy(Address host) {
         return looking(
-                "Copy /var/lib/etcd2/member on " + host + ", with checksums",
+                "Back up /var/lib/etcd2/member on " + host,
                 host.value(),
                 new Action.CopyData(host, "/var/lib/etcd2", "quorate-20261122T021140Z"),
                 new HostCheck.DataEntry(host, "/var/lib/etcd2", "member.quorate-20261122T021140Z"),
@@ -330,7 +330,7 @@ public final class Scenes {
                 host(host).value(),
                 new Action.Promote(url(host, 2380)),
                 new ClusterCheck.Joined(url(host, 2380), false),
-                "remove it again",
+                "remove the new member " + host(host),
                 new Action.RemoveAdded(url(host, 2380)));
     }
 

@@ -22,7 +22,7 @@ class CardTextTest {
             risk: destructive - 3 voters, 2 healthy, quorum 2, can lose 0 -> at worst 3 voters, 2 healthy, quorum 2, can lose 0 -> after 2 voters, 2 healthy, quorum 2, can lose 0
             cluster prod-eu (181c969f82c4656), etcd 3.4.23, state STATE---
              1 Save a snapshot                                            3/2/2            undo: nothing to undo
-             2 Stop and mask etcd2.service                                3/2/2            undo: unmask and start
+             2 Stop and mask etcd2.service                                3/2/2            undo: start etcd on 10.0.1.2 again
              3 Remove member a1b2c3d4e5f60002                             3/2/2 -> 2/2/2   undo: none, a removed member can only rejoin as a new one   POINT OF NO RETURN
              4 Set the data aside                                         2/2/2            undo: rename back
              5 Add a learner                                              2/2/2            undo: remove it again

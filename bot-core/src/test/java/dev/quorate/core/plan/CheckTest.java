@@ -610,7 +610,7 @@ class CheckTest {
                         host(host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER))),
                         "never",
                         "holds the log of"),
-                row("settings differ", restarts, host(host -> host.environment.clear()), "not", "something else"),
+                row("settings differ", restarts, host(host -> host.environment.clear()), "not", "not as planned"),
                 row("not a member", restarts, Scene.of(3).gone(2), "never", "no member at"));
     }
 

@@ -194,7 +194,7 @@ final class UpgradeCheckTest {
                 "3.4.23 | 3.6 | etcd cannot go from 3.4 to 3.6 at once. It is upgraded by one minor version at a time,"
                     + " on all members. Ask `check upgrade 3.5` and upgrade; when every member runs it, `check upgrade"
                     + " 3.6`.",
-                "3.6.17 | 3.5 | so that would be a way back",
+                "3.6.17 | 3.5 | so that would be a downgrade",
                 "3.7.4 | 3.8 | I know what changes with 3.5, 3.6, 3.7, and not with 3.8.",
                 "2.3.8 | 3.6 | Follow etcd's own guide from 2.3 to 3.0",
                 "3.6.17 | 3.6 | prod-eu runs 3.6.17 already",

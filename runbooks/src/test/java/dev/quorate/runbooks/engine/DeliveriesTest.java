@@ -95,8 +95,9 @@ final class DeliveriesTest {
             room.returns();
             assertThat(room.left()).isEmpty();
             assertThat(room.texts())
-                    .containsExactly("I was interrupted while I answered `replace member 10.0.1.2`; look at `status`,"
-                            + " then say it again if it is not there.");
+                    .containsExactly(
+                            "I was interrupted while I answered `replace member 10.0.1.2`. Ask `status`, and say it"
+                                    + " again if it is not listed.");
             room.dies();
             room.returns();
             assertThat(room.texts()).hasSize(1);

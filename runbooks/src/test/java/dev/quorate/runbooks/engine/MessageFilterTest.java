@@ -92,7 +92,7 @@ final class MessageFilterTest {
             var plan = room.plan();
             assertThat(room.reply("alice", "approve " + plan).audience()).isEqualTo(Audience.ASKER);
             room.reply("bob", "approve " + plan);
-            assertThat(room.texts()).noneMatch(text -> text.contains("Your vote"));
+            assertThat(room.texts()).noneMatch(text -> text.contains("The vote of"));
         }
     }
 }

@@ -48,7 +48,7 @@ final class OtherNamesTest {
         entry.resolves = false;
         bot.cluster.powerOff(2);
 
-        assertThat(bot.answer("alice", "health")).contains("10.0.1.2").doesNotContain("nobody asked it");
+        assertThat(bot.answer("alice", "health")).contains("10.0.1.2").doesNotContain("I did not ask it");
     }
 
     @Test

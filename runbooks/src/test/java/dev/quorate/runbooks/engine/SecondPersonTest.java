@@ -223,7 +223,7 @@ final class SecondPersonTest {
             room.awaits(RunState.STOPPED);
             room.clock.advance(Duration.ofMinutes(16));
             assertThat(room.reply("alice", "resume").text())
-                    .contains("which is over, and alice asked for it. A second person must agree to continue.");
+                    .contains("which has passed, and alice asked for it. A second person must agree to continue.");
             room.reply("bob", "resume");
             room.awaits(RunState.DONE);
         }
@@ -246,7 +246,7 @@ final class SecondPersonTest {
             room.clock.set(Duration.ofMinutes(9).negated());
             room.clock.advance(Duration.ofMinutes(10));
             assertThat(room.reply("alice", "resume").text())
-                    .contains("which is over, and alice asked for it. A second person must agree to continue.");
+                    .contains("which has passed, and alice asked for it. A second person must agree to continue.");
         }
     }
 

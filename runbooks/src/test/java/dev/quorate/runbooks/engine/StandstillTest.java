@@ -25,7 +25,8 @@ final class StandstillTest {
         try (room) {
             room.interceptor.before("Remove", () -> refused.set(RunEvent.Acted.class::isInstance));
             room.reply("bob", "approve " + room.plan());
-            room.await(outboxEntry -> outboxEntry.notice().text().contains("is halted: its record cannot be written"));
+            room.await(outboxEntry ->
+                    outboxEntry.notice().text().contains("is halted, because its record cannot be written"));
             refused.set(_ -> false);
             room.clock.advance(Duration.ofMinutes(1));
             ticksUntilDone();

@@ -98,7 +98,7 @@ class GrowRefusalsTest {
                 onSpare(
                         "no unit",
                         host -> host.owner = Optional.of(new HostView.Nobody("no process and no unit of etcd")),
-                        "No unit on 10.0.1.4 owns etcd"),
+                        "No systemd unit on 10.0.1.4 runs etcd"),
                 onSpare("a masked unit", SceneHost::fenced, "is masked"),
                 onSpare(
                         "a unit that cannot be masked",

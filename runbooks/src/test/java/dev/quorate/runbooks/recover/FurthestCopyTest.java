@@ -66,7 +66,7 @@ class FurthestCopyTest {
             scene.silent(number).host(number, host -> host.database = Optional.of(stored));
         }
 
-        assertThat(asking("10.0.1.1", scene).refusal().text()).contains("nothing is lost yet");
+        assertThat(asking("10.0.1.1", scene).refusal().text()).contains("Nothing is lost yet");
     }
 
     @Test
@@ -148,7 +148,7 @@ class FurthestCopyTest {
         assertThat(asking("10.0.1.1", scene).refusal().text())
                 .contains(
                         "What 10.0.1.1 holds could not be read.",
-                        "run `systemctl stop etcd2.service` on it and ask again");
+                        "run `systemctl stop etcd2.service` there. Then ask again");
     }
 
     @Test

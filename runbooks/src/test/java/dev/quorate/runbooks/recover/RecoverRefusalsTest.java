@@ -143,7 +143,7 @@ class RecoverRefusalsTest {
                         FROM,
                         lone().host(2, host -> host.freeBytes = 300L << 20)
                                 .host(1, host -> host.memberBytes = (2L << 30) + (128L << 20)),
-                        "300 MiB free; a new member needs 4256 MiB"),
+                        "300 MiB free. A new member needs 4256 MiB"),
                 onSurvivor(
                         "too little room for the copy of the survivor's data",
                         host -> host.freeBytes = 150L << 20,

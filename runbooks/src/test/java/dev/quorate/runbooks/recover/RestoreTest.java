@@ -102,7 +102,7 @@ class RestoreTest {
                         "restore cluster from other.db",
                         lost(SceneFactory.OLD),
                         "The newest are prod-eu-20261122T004140Z.db"),
-                no("a host that is gone", LATEST, RecoverPlansTest.gone(lost(SceneFactory.OLD), 3), "2 of 3 can"),
+                no("a host that is gone", LATEST, RecoverPlansTest.gone(lost(SceneFactory.OLD), 3), "2 of its 3 hosts"),
                 no(
                         "a host without the tool that restores",
                         LATEST,
@@ -115,7 +115,7 @@ class RestoreTest {
                         lost(SceneFactory.OLD)
                                 .host(1, host -> host.freeBytes = 300L << 20)
                                 .snapshot(snapshot(2L << 30)),
-                        "300 MiB free; a new member needs 4256 MiB"),
+                        "300 MiB free. A new member needs 4256 MiB"),
                 no(
                         "an earlier attempt's force-new-cluster",
                         LATEST,

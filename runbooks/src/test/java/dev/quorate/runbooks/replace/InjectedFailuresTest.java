@@ -76,7 +76,7 @@ class InjectedFailuresTest {
             });
             bot.says("bob", "approve " + bot.plan("replace member 10.0.1.2 because it is dead"));
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
-                    .contains("it did not happen, 3 times", "last answer: ", "say `retry`.");
+                    .contains("it had no effect in 3 tries", "last answer: ", "say `retry`.");
             assertThat(bot.record().stream().filter(event -> event instanceof RunEvent.NotDone))
                     .hasSize(2);
             bot.says("bob", "retry");

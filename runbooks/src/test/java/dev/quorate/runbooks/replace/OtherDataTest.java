@@ -104,7 +104,7 @@ class OtherDataTest {
             bot.cluster.corrupt(3);
             bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
             assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
-                    .contains("It answers and votes", "10.0.1.3 also holds different data");
+                    .contains("It answers and votes", "10.0.1.3 holds different data");
             assertThat(bot.refusal("alice", "remove member 10.0.1.2"))
                     .contains("The alarm CORRUPT is raised on the whole cluster", "ask `replace member 10.0.1.3`");
         }
@@ -118,7 +118,7 @@ class OtherDataTest {
             bot.cluster.raise(new Alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT));
             for (var number = 1; number <= 3; number++) {
                 assertThat(bot.refusal("alice", "replace member 10.0.1." + number))
-                        .contains("no majority agrees", "Remove and replace none of them yet");
+                        .contains("no majority agrees", "Do not remove or replace any member yet");
             }
             assertThat(bot.refusal("alice", "remove member 10.0.1.3")).contains("I see no majority with the same data");
         }
@@ -147,7 +147,7 @@ class OtherDataTest {
                     .contains(
                             "Healthy members hold different data: the voters hold different data and no majority"
                                     + " agrees",
-                            "Remove and replace none of them yet");
+                            "Do not remove or replace any member yet");
             assertThat(bot.refusal("alice", "remove member 10.0.1.1")).contains("Healthy members hold different data");
         }
     }

@@ -158,9 +158,9 @@ class UniqueDataTest {
                 new RunbookCall(new RemoveMember(), "remove member 10.0.1.1", scene))) {
             assertThat(asking.refusal().text())
                     .contains(
-                            "I cannot tell whether the cluster has all that lies there: the healthy two hold revision"
-                                    + " 700, 10.0.1.1 has revision 298 (last written 01:32 UTC), but it has compacted"
-                                    + " that revision",
+                            "I cannot tell whether the cluster has all of this member's data: the healthy two hold"
+                                + " revision 700, 10.0.1.1 has revision 298 (last written 01:32 UTC). The cluster has"
+                                + " compacted that revision",
                             "`mv -nT /var/lib/etcd2/member /var/lib/etcd2/member.old`, which deletes nothing");
         }
     }

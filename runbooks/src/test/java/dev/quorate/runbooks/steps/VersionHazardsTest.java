@@ -43,8 +43,8 @@ final class VersionHazardsTest {
                                 .isEqualTo(
                                         "I planned nothing for prod-eu. etcd 3.6.2 may panic at its next start once a"
                                                 + " promoted member was removed (etcd-io/etcd#20340). Nothing is wrong"
-                                                + " yet, so install the newest 3.6 on one member at a time first,"
-                                                + " then ask again."));
+                                                + " yet. First install the newest 3.6, one member at a time. Then ask"
+                                                + " again."));
         assertThat(removing(2, running(3, "3.6.4"))).isInstanceOf(Plan.class);
     }
 

@@ -68,9 +68,16 @@ final class Transcript {
             case "plan" -> card(line, text);
             case "journal" -> stamped(line, "| " + line.text("host") + " " + line.text("unit") + ": " + text);
             case "said" -> stamped(line, line.text("who") + "> " + text);
-            case "refusal", "error" -> stamped(line, line.kind() + ": " + text);
+            case "refusal" -> stamped(line, "refusal: " + inLines(line, text));
+            case "error" -> stamped(line, "error: " + text);
             default -> stamped(line, text);
         };
+    }
+
+    /// What to do stands last, on a line of its own.
+    private static String inLines(ChatLine refusal, String text) {
+        var instead = refusal.text("instead");
+        return instead.isEmpty() ? text : text.replace(" " + instead, "\n" + instead);
     }
 
     /// A terminal without color may have no symbols either.

@@ -137,7 +137,7 @@ final class Samples {
                 new Action.Fence(HOST, "etcd2.service"),
                 new HostCheck.Fenced(HOST, "etcd2.service"),
                 new Undo.By(
-                        "unmask and start",
+                        "start etcd on 10.0.1.2 again",
                         List.of(new Action.UnmaskAndStart(HOST, "etcd2.service")),
                         new Check.Anything()),
                 30);

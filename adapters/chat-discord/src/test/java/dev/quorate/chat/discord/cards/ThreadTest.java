@@ -221,7 +221,7 @@ final class ThreadTest {
                         PLAN,
                         Mark.back(2),
                         Notice.StepState.UNKNOWN,
-                        "??  undo of step 2 of 14: outcome unknown: no answer; looking"),
+                        "??  undo of step 2 of 14: outcome unknown: no answer. I am checking whether it happened."),
                 new Notice.HostLines(
                         Scenes.RUN,
                         PLAN,

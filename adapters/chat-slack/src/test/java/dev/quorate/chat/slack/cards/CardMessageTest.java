@@ -43,7 +43,7 @@ final class CardMessageTest {
         var words = Map.of(
                 "waiting", "Replace member 10.0.1.2 in prod-eu",
                 "running", "Running step 4 of 14: replace",
-                "taking-back", "Taking back step 5 of 14: replace",
+                "taking-back", "Undoing step 5 of 14: replace",
                 "stopped", "Stopped before step 4 of 14: replace",
                 "needs-person", "Needs a person at step 8 of 14: replace",
                 "done", "Done: replace",
@@ -163,7 +163,7 @@ final class CardMessageTest {
                         List.of(Scenes.yes(Scenes.disaster(), "bob")),
                         ""));
         on.put("waiting-too-long", Scenes.waiting(Scenes.ofMany(60), Scenes.ONE));
-        on.put("running", going(RunState.RUNNING, Mark.forward(4), 3, "member a1b2c3d4e5f60002 is not in the list"));
+        on.put("running", going(RunState.RUNNING, Mark.forward(4), 3, "the member is removed"));
         on.put("taking-back", going(RunState.RUNNING, Mark.back(5), 7, "carol aborts"));
         on.put("paused", going(RunState.PAUSED, Mark.forward(4), 3, "I am shutting down."));
         on.put("stopped", going(RunState.STOPPED, Mark.forward(4), 3, "Steps 1 to 3 of 14 are done."));

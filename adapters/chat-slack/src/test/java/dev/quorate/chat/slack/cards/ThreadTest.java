@@ -128,7 +128,7 @@ final class ThreadTest {
                         PLAN,
                         Mark.back(2),
                         Notice.StepState.UNKNOWN,
-                        "??  undo of step 2 of 14: outcome unknown: no answer; looking"),
+                        "??  undo of step 2 of 14: outcome unknown: no answer. I am checking whether it happened."),
                 new Notice.HealthSeen(Scenes.RUN.value(), false, "health: 3 voters, 2 healthy, quorum 2, can lose 0"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Broken("", "I cannot write my record; nothing was begun. Free some disk."));
