@@ -74,7 +74,8 @@ public final class Guard {
         return switch (change) {
             case Change.Free _ -> Optional.empty();
             case Change.Guarded guarded ->
-                quorum(guarded, Arithmetic.of(now))
+                unseenMajority(now)
+                        .or(() -> quorum(guarded, Arithmetic.of(now)))
                         .or(() -> leader(guarded, now))
                         .or(() -> alarms(guarded, now))
                         .or(() -> membership(guarded, now, ours))
@@ -84,12 +85,25 @@ public final class Guard {
         };
     }
 
+    /// Some member has just read from a quorum. So at least one of the voters that seem to be down still votes.
+    private static Optional<Objection> unseenMajority(ClusterHealth.Clear now) {
+        var silent = now.voters().stream()
+                .filter(voter -> !now.healthy(voter))
+                .map(Member::where)
+                .toList();
+        return Arithmetic.of(now).quorum().holds()
+                ? Optional.empty()
+                : Optional.of(new Objection(
+                        Reason.NO_QUORUM,
+                        "The cluster serves, but I cannot count its quorum: " + String.join(" and ", silent)
+                                + (silent.size() == 1 ? " does" : " do") + " not answer me.",
+                        "Stop nothing. Check the way from my host to their client ports, then ask again."));
+    }
+
     private static Optional<Objection> quorum(Change.Guarded change, Arithmetic arithmetic) {
         var before = arithmetic.quorum();
         var during = arithmetic.during(change);
-        if (!before.holds()) {
-            return object(Reason.NO_QUORUM, "Quorum is lost already: " + before.words() + ".");
-        }
+
         if (during.voters() == 0) {
             return object(Reason.LOSES_QUORUM, "It would remove the last voter.");
         }

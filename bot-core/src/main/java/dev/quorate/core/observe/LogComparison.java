@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// Looks for a stopped member's last write in the Raft logs of the healthy voters. Unlike a question about a key, this
-/// works after a compaction, and for a key that two histories have both written at the same revision.
+/// finds another history after a compaction too, and for a key that both have written at the same revision.
+///
+/// An equal entry proves nothing. Where rolled-back members use a term again, Raft takes the two logs for one and goes
+/// on replicating, although earlier entries differ.
 record LogComparison(HostPort hosts) {
     private static final Duration READING = Duration.ofSeconds(10);
 
@@ -32,6 +35,7 @@ record LogComparison(HostPort hosts) {
                         .map(stored -> stored.lastWrite()
                                 .filter(_ -> isOpen(stored, health))
                                 .flatMap(entry -> answer(entry, seen, health))
+                                .filter(Shared.NO::equals)
                                 .map(stored::with)
                                 .orElse(stored)));
     }

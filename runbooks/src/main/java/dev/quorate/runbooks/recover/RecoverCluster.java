@@ -4,7 +4,10 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DataComparison;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
@@ -41,6 +44,11 @@ public final class RecoverCluster implements Runbook {
     }
 
     @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.HASHES);
+    }
+
+    @Override
     public Planned plan(Ask ask, ClusterState seen) {
         return ManifestCopies.on(seen, byHealth(ask, seen));
     }
@@ -63,7 +71,16 @@ public final class RecoverCluster implements Runbook {
     private static Refusal healthy(Ask ask, LostCluster cluster, ClusterHealth.Clear health, Refusals refusals) {
         var why = "It has not lost its quorum: " + health.quorum().words() + ".";
         var named = cluster.named(ask.target("X"));
+        var odd = DataComparison.of(cluster.seen(), health) instanceof DataComparison.Different different
+                ? different.odd()
+                : List.<Member>of();
         for (var place : cluster.places()) {
+            if (named.contains(place.address()) && odd.stream().anyMatch(member -> member.isAt(place.address()))) {
+                return refusals.no(
+                        place.address() + " holds different data from the majority, but it runs and votes. " + why,
+                        "To go on from its data, run `" + place.unit().stopCommand() + "` on " + place.address()
+                                + " and ask again. The card then says what the others would lose.");
+            }
             if (named.contains(place.address()) && place.unit().masked()) {
                 return refusals.no(
                         why + " " + place.unit().name() + " on " + place.address()

@@ -77,6 +77,31 @@ class RecoverTroubleTest {
         }
     }
 
+    /// `health` advises this recovery, and the refusal sent people back to `health`.
+    @Test
+    void who_wants_the_data_of_a_running_member_is_told_to_stop_it_first() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.corrupt(1);
+
+            assertThat(bot.refusal("alice", ASK + WHY)).contains("run `systemctl stop etcd2.service` on 10.0.1.1");
+            assertThat(bot.refusal("alice", "recover cluster from 10.0.1.2" + WHY))
+                    .doesNotContain("systemctl stop");
+        }
+    }
+
+    @Test
+    void a_cluster_that_serves_is_not_said_to_have_lost_its_quorum() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.leads(3);
+            bot.cluster.kill(2);
+            bot.interceptor.hidden.add("10.0.1.1");
+
+            assertThat(bot.refusal("alice", "remove member 10.0.1.2" + WHY))
+                    .contains("The cluster serves", "do not answer me")
+                    .doesNotContain("is lost");
+        }
+    }
+
     /// The way back was refused too, and a unit stayed held down.
     @Test
     void a_quorum_that_comes_back_in_mid_run_stops_the_run_but_not_its_undo() throws InterruptedException {
