@@ -111,12 +111,12 @@ final class FreshMachineTest {
         program("deploy/demo", "exit 0");
         program("deploy/lab", "[ \"$3\" != bash ] || { shift 2; exec \"$@\"; }");
         program("deploy/testbed/proof", "echo lost; exit 1");
-        program("deploy/testbed/diagnoses", "exit 0");
+        program("deploy/testbed/diagnoses", "echo diagnosed");
         program("deploy/testbed/first-run", "echo installed");
         var ended = test();
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.said())
-                .contains("lost\nFAILED: deploy/testbed/proof --short\ninstalled\n")
+                .contains("installed\nlost\nFAILED: deploy/testbed/proof --short\ndiagnosed\n")
                 .endsWith("\n6 passed, 1 failed\n");
     }
 
