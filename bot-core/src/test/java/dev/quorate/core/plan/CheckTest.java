@@ -611,7 +611,7 @@ class CheckTest {
                         "never",
                         "holds the log of"),
                 row("settings differ", restarts, host(host -> host.environment.clear()), "not", "not as planned"),
-                row("not a member", restarts, Scene.of(3).gone(2), "never", "no member at"));
+                row("not a member", restarts, Scene.of(3).gone(2), "never", "no member has the peer URL"));
     }
 
     @ParameterizedTest(name = "{0}: {3}")

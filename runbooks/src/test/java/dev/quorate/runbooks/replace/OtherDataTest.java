@@ -106,7 +106,7 @@ class OtherDataTest {
             assertThat(bot.refusal("alice", "replace member 10.0.1.2"))
                     .contains("It answers and votes", "10.0.1.3 holds different data");
             assertThat(bot.refusal("alice", "remove member 10.0.1.2"))
-                    .contains("The alarm CORRUPT is raised on the whole cluster", "ask `replace member 10.0.1.3`");
+                    .contains("The alarm CORRUPT is raised on the whole cluster", "Ask `replace member 10.0.1.3`");
         }
     }
 
