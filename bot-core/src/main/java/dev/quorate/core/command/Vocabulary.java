@@ -73,7 +73,7 @@ final class Vocabulary {
         history: audit
         plans: plan runs pending waiting progress approvals
         approved:
-            approve: approver approvers approves approval authorize oncall
+        approve: approver approvers approves approval authorize oncall
         permissions: permission rights role
         owner: ownership
         url: urls
@@ -100,7 +100,7 @@ final class Vocabulary {
         """;
 
     private static final Map<String, String> TERMS = TABLE.lines()
-            .map(line -> List.of(line.split(":? |:$", 0)))
+            .map(line -> List.of(line.strip().split(":? |:$", 0)))
             .flatMap(words -> words.stream().distinct().map(word -> Map.entry(word, words.getFirst())))
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, (first, _) -> first));
 

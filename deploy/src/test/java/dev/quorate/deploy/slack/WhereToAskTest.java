@@ -37,7 +37,7 @@ final class WhereToAskTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        health on alpha  | 3 voters, 2 healthy, quorum 2
+        health on alpha  | 2 of 3 members are up
         members on alpha | 10.0.1.2
         status           | Nothing is open
         brief            | Nothing is open

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.command.Colloquial;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.Known;
+import dev.quorate.core.command.Offer;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.command.RunWish;
 import dev.quorate.runbooks.Runbooks;
@@ -46,6 +47,13 @@ final class PhrasesTest {
                         .collect(Collectors.joining("\n")));
     }
 
+    /// docs/commands.md pins the summaries already.
+    private static String withoutSummaries(String why) {
+        return GRAMMAR.offers().stream()
+                .map(Offer::summary)
+                .reduce(why, (text, summary) -> text.replace(summary, "[..]"));
+    }
+
     private static String meaning(String typed) {
         return switch (new Colloquial(GRAMMAR, KNOWN)
                 .meaning(Colloquial.command(GRAMMAR, typed.replace('\n', ' ')), typed)) {
@@ -58,8 +66,8 @@ final class PhrasesTest {
             case ParsedCommand.NotUnderstood no ->
                 RunWish.of(typed)
                         .map(wish -> "advises on the open plans: " + wish)
-                        .orElse(no.refusal().why() + " " + no.refusal().instead()
-                                + (no.buttons().isEmpty() ? "" : " " + no.buttons()));
+                        .orElse(withoutSummaries(no.refusal().why()) + " "
+                                + no.refusal().instead() + (no.buttons().isEmpty() ? "" : " " + no.buttons()));
             case ParsedCommand other -> "DECIDES " + other;
         };
     }
