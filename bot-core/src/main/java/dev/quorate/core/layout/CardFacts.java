@@ -48,7 +48,7 @@ record CardFacts(Card card) {
         }
         return Line.of(
                 switch (card.state()) {
-                    case DONE -> Symbols.bar(steps, steps) + " All " + steps + " steps are done.";
+                    case DONE -> Symbols.DONE + " All " + steps + " steps are done.";
                     case FAILED -> "The plan did not finish.";
                     case WAITING, RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DENIED, EXPIRED, VOID ->
                         "Nothing was changed.";
@@ -91,8 +91,8 @@ record CardFacts(Card card) {
 
     private List<Row> underWay() {
         var rows = new ArrayList<Row>();
-        if (!card.mark().isBack()) {
-            loss("will be").ifPresent(rows::add);
+        if (isPastReturn() || !card.mark().isBack()) {
+            loss(isPastReturn() ? "are" : "will be").ifPresent(rows::add);
         }
         members().ifPresent(rows::add);
         var isFragile =
@@ -114,7 +114,7 @@ record CardFacts(Card card) {
 
     private List<Row> over() {
         var rows = new ArrayList<Row>();
-        if (card.state() == RunState.DONE) {
+        if (card.state() == RunState.DONE || isPastReturn()) {
             loss("are").ifPresent(rows::add);
         }
         if (card.state() == RunState.DONE || card.state() == RunState.FAILED) {
@@ -149,6 +149,11 @@ record CardFacts(Card card) {
                         WHO,
                         Line.of(request.asker() + " and anybody of " + groups
                                 + (card.now().abort().isEmpty() ? " can stop it." : " can decide that."))));
+    }
+
+    /// From here on an abort does not bring back what the plan gives up.
+    private boolean isPastReturn() {
+        return plan().steps().stream().limit(card.verified()).anyMatch(Stakes::isFinal);
     }
 
     private Optional<Row> loss(String verb) {

@@ -15,8 +15,8 @@ public final class Symbols {
     private static final String UP = "🟢";
     private static final String DOWN = "🔴";
     private static final String LEARNER = "🟡";
-    private static final String FULL = "█";
-    private static final String EMPTY = "░";
+    private static final String FULL = "🟩";
+    private static final String EMPTY = "⬜";
     private static final int BAR = 10;
     private static final int MOST_MEMBERS = 12;
 

@@ -58,6 +58,17 @@ final class CardViewTest {
     }
 
     @Test
+    void an_aborted_recovery_names_its_loss_only_if_it_got_past_the_lone_start() {
+        assertThat(abortedAfter(6)).doesNotContain("lost");
+        assertThat(abortedAfter(7)).contains("Writes that 10.0.1.1 has not committed are lost.");
+    }
+
+    private static String abortedAfter(int step) {
+        return CardView.whole(Scenes.running(Scenes.disaster(), RunState.FAILED, Mark.back(step), step, ""))
+                .text();
+    }
+
+    @Test
     void a_running_card_has_the_phase_a_bar_and_the_members() {
         var card = Scenes.running(Scenes.replace(), RunState.RUNNING, Mark.forward(8), 7, "");
         var seen = new Card(
@@ -74,7 +85,7 @@ final class CardViewTest {
                 new Card.Now(Optional.of(new Quorum(2, 2)), false, ""));
         assertThat(CardView.whole(seen).text())
                 .containsSubsequence(
-                        "█████░░░░░ Phase 3 of 4: Rejoin 10.0.1.2",
+                        "🟩🟩🟩🟩🟩⬜⬜⬜⬜⬜ Phase 3 of 4: Rejoin 10.0.1.2",
                         "🟢🟡🟢 2 of 2 up, can lose 0; 1 learner",
                         "One more failure stops the cluster.",
                         "✅ Take out 10.0.1.2",
