@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -30,7 +31,7 @@ final class StartTimeout implements HostCause {
     @Override
     public Optional<Finding> on(ExaminedHost host) {
         var seconds = host.symptoms().startSeconds();
-        if (host.quorum().isEmpty() || !host.hasLog() || seconds == 0 || host.isStopped()) {
+        if (host.quorum().isEmpty() || !host.hasLog() || seconds == 0 || host.isStopped() || cannotJoin(host)) {
             return Optional.empty();
         }
         // Each attempt takes long, so the end of the one before is all there is to see for most of the time.
@@ -51,5 +52,12 @@ final class StartTimeout implements HostCause {
                         .meaning("Its data is there. A new member would have to load as much in the same time.")
                         .curedBy(new HostCures(host)
                                 .override(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")));
+    }
+
+    /// A member whose data the cluster lacks waits in vain, however long systemd lets it.
+    private static boolean cannotJoin(ExaminedHost host) {
+        return host.quorum()
+                .filter(health -> new Copies(host.seen(), health).unique().contains(host.address()))
+                .isPresent();
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
@@ -330,6 +331,20 @@ class SimplerRemediesTest {
     @MethodSource("cases")
     void is_named_with_its_cure(Refused refused) {
         refused.isRefusedInThreeSentences();
+    }
+
+    /// systemd ends the start of the only member with data, because it cannot join the two that came back empty.
+    @Test
+    void a_start_that_timed_out_does_not_keep_the_only_copy_from_being_recovered() {
+        var scene = Scene.of(3).leads(2).revision(1).silent(1).host(1, host -> {
+            ended(host, "timeout", 3);
+            host.holds(298, 20, Shared.UNKNOWN);
+        });
+
+        assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene)
+                        .plan()
+                        .title())
+                .endsWith("from 10.0.1.1");
     }
 
     @Test
