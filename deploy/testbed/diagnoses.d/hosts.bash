@@ -31,7 +31,9 @@ fault duplicate-flag setting-given-twice
 fault damage-database database-damaged advice='replace member 10.0.1.2'
 fault damage-wal wal-damaged advice='replace member 10.0.1.2'
 fault lose-database database-missing advice='replace member 10.0.1.2'
-fault close-peer-port peer-port-blocked before=fall_behind after=come_back wait=60
+
+on_lab 3 --flavor kubespray --etcd 3.6.17
+fault close-peer-port peer-port-blocked before=shorten_logs after=fall_behind wait=40
 fault remove-member data-of-removed-member advice='add member node2 at 10.0.1.2'
 
 on_lab 1 --flavor kubeadm --tls
@@ -40,16 +42,18 @@ fault break-kubelet kubelet-down host=1
 fault damage-database 'majority-lost database-damaged' host=1 before=save_snapshot advice='restore cluster from latest' wait=60
 
 # A closed peer port harms a member only when it needs a snapshot from the leader.
-fall_behind() { # HOST
+shorten_logs() {
   local host
   for host in 1 2 3; do
-    lab ssh "$host" 'printf "ETCD_SNAPSHOT_COUNT=20\nETCD_SNAPSHOT_CATCHUP_ENTRIES=10\n" | sudo tee -a /etc/etcd.env && sudo systemctl restart etcd'
+    lab ssh "$host" 'printf "ETCD_SNAPSHOT_COUNT=20\nETCD_SNAPSHOT_CATCHUP_ENTRIES=10\n" | sudo tee -a /etc/etcd.env && sudo systemctl restart etcd' || return
   done
-  lab break "$1" stop-etcd
-  lab load burst 70 1
 }
 
-come_back() { lab ssh "$1" sudo systemctl start --no-block etcd; } # HOST
+fall_behind() { # HOST
+  lab break "$1" stop-etcd \
+    && lab ssh 1 'for key in $(seq 70); do until etcdctl put "meanwhile/$key" x >/dev/null; do sleep 1; done; done' \
+    && lab ssh "$1" sudo systemctl start --no-block etcd
+}
 
 save_snapshot() {
   ask alice 'save snapshot'
