@@ -38,7 +38,7 @@ final class Arguments {
 
     static Arguments parse(String... words) {
         try {
-            return new Arguments(Program.parser().parseArgs(words));
+            return new Arguments(CommandList.parser().parseArgs(words));
         } catch (ParameterException e) {
             throw explain(e);
         }

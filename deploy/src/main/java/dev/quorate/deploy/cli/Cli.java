@@ -20,7 +20,7 @@ public final class Cli {
     /// Returns the exit code.
     public int run(String... arguments) {
         if (arguments.length == 0) {
-            return streams.misused(Program.WELCOME);
+            return streams.misused(CommandList.WELCOME);
         }
         try {
             return Arguments.parse(arguments).command(clock, streams).run();

@@ -25,22 +25,23 @@ record CompletionCommand(Arguments given, Streams streams) implements Command {
 
     private String script() {
         return switch (given.word(SHELL)) {
-            case "bash" -> AutoComplete.bash("quorate", Program.parser());
+            case "bash" -> AutoComplete.bash("quorate", CommandList.parser());
             case "zsh" ->
-                Program.commands().toList().reversed().stream()
+                CommandList.commands().toList().reversed().stream()
                         .map(CompletionCommand::zsh)
                         .collect(Collectors.joining(
                                 "",
                                 "#compdef quorate\ncase ${words[CURRENT-1]} in (" + String.join("|", fileOptions())
                                         + ") _files; return ;; esac\ncase \"quorate ${words[2,CURRENT-1]} \" in\n",
                                 "esac || _files\n"));
-            case "fish" -> Program.commands().flatMap(CompletionCommand::fish).collect(Collectors.joining("\n"));
+            case "fish" ->
+                CommandList.commands().flatMap(CompletionCommand::fish).collect(Collectors.joining("\n"));
             default -> throw given.wrong("SHELL must be one of: bash, zsh, fish.");
         };
     }
 
     private static List<String> fileOptions() {
-        return Program.commands()
+        return CommandList.commands()
                 .flatMap(command -> command.options().stream())
                 .filter(option -> option.paramLabel().equals("FILE"))
                 .map(OptionSpec::longestName)

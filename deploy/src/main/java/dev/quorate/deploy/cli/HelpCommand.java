@@ -16,7 +16,7 @@ record HelpCommand(CommandLine topic, Streams streams) implements Command {
             .asIn("help record list");
 
     private static CommandLine find(List<String> words) {
-        var command = Program.parser();
+        var command = CommandList.parser();
         for (var word : words) {
             var next = command.getSubcommands().get(word);
             if (next == null) {

@@ -17,7 +17,7 @@ record ManualCommand(Streams streams) implements Command {
 
     private static String page() {
         return ".TH QUORATE 1\n.SH NAME\nquorate \\- repair etcd from a chat, after a second person has approved\n"
-                + Program.commands()
+                + CommandList.commands()
                         .map(command -> ".SH \"" + command.qualifiedName(" ").toUpperCase(Locale.ROOT) + "\"\n.nf\n"
                                 + command.commandLine()
                                         .setUsageHelpWidth(72)

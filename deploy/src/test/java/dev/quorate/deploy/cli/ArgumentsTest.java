@@ -55,7 +55,7 @@ final class ArgumentsTest {
         "record verify, --config --checkpoint"
     })
     void no_option_is_ever_dropped(String command, String options) {
-        assertThat(Program.commands()
+        assertThat(CommandList.commands()
                         .filter(spec -> spec.qualifiedName(" ").equals("quorate " + command))
                         .flatMap(spec -> spec.optionsMap().keySet().stream()))
                 .contains(options.split(" ", -1));
@@ -64,7 +64,7 @@ final class ArgumentsTest {
     @Test
     void every_command_has_an_example_that_is_understood() {
         var word = Pattern.compile("'[^']*'|\\S+");
-        assertThat(Program.commands().map(spec -> (Usage) spec.userObject()))
+        assertThat(CommandList.commands().map(spec -> (Usage) spec.userObject()))
                 .allSatisfy(usage -> assertThat(usage.examples()).isNotEmpty().allSatisfy(example -> {
                     var words = word.matcher(example.replaceFirst(" [|>] .*", ""))
                             .results()

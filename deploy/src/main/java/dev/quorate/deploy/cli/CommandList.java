@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// All commands of `quorate`, in the order of its help.
-final class Program {
+final class CommandList {
     static final String WELCOME = """
         quorate: Name a command. Quorate repairs etcd from a chat, after a second person has approved.
           quorate rehearse   watch a repair on a simulated cluster
@@ -48,7 +48,7 @@ final class Program {
           4  a run has stopped and needs a person\
         """;
 
-    private Program() {}
+    private CommandList() {}
 
     static CommandLine parser() {
         var spec = USAGE.spec()
@@ -71,6 +71,6 @@ final class Program {
     private static Stream<CommandSpec> tree(CommandLine command) {
         return Stream.concat(
                 Stream.of(command.getCommandSpec()),
-                command.getSubcommands().values().stream().flatMap(Program::tree));
+                command.getSubcommands().values().stream().flatMap(CommandList::tree));
     }
 }
