@@ -89,7 +89,9 @@ final class CertificateDates implements Detector {
 
     private static Finding expired(Patient member, List<UsedCertificate> expired) {
         var matters = expired.stream().anyMatch(used -> used.role() != Role.HEALTHCHECK_CLIENT);
-        var what = expired.size() > 1 ? "the certificates " : expired.getFirst().isFile() ? "the certificate " : "";
+        var what = expired.stream().map(UsedCertificate::name).distinct().count() > 1
+                ? "the certificates "
+                : expired.getFirst().isFile() ? "the certificate " : "";
         return EXPIRED.on(
                         member.host(),
                         "On " + member.host() + ", " + (expired.stream().allMatch(UsedCertificate::isFile) ? what : "")

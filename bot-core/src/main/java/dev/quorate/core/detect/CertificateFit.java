@@ -68,16 +68,20 @@ final class CertificateFit implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return Patient.all(seen).stream()
-                .flatMap(member -> Stream.concat(
-                        peerNames(member)
-                                .or(() -> peerAuthority(member))
-                                .or(() -> peerUsage(member))
-                                .or(() -> refused(member))
-                                .map(found -> betweenMembers(found, member))
-                                .stream(),
-                        clientPort(member).or(() -> gateway(member)).stream()))
-                .toList();
+        return Patient.all(seen).stream().flatMap(CertificateFit::of).toList();
+    }
+
+    /// One file often serves both ports, and is then named once.
+    private static Stream<Finding> of(Patient member) {
+        var peer = peerNames(member)
+                .or(() -> peerAuthority(member))
+                .or(() -> peerUsage(member))
+                .or(() -> refused(member))
+                .map(found -> betweenMembers(found, member));
+        var client = clientPort(member)
+                .or(() -> gateway(member))
+                .filter(found -> !peer.map(Finding::summary).equals(Optional.of(found.summary())));
+        return Stream.concat(peer.stream(), client.stream());
     }
 
     private static Finding betweenMembers(Finding found, Patient member) {

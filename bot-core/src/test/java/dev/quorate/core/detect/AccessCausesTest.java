@@ -84,6 +84,17 @@ final class AccessCausesTest {
     }
 
     @Test
+    void a_file_that_serves_both_ports_is_named_once() {
+        Ward.secured().silent(2, Silence.TLS).oneFile(2, "elsewhere").only("certificate-wrong-names 10.0.1.2");
+        assertThat(Ward.secured()
+                        .silent(2, Silence.TLS)
+                        .oneFile(2, "expired")
+                        .only("certificate-expired 10.0.1.2")
+                        .summary())
+                .contains("the certificate " + Ward.KUBEADM + "peer.crt expired");
+    }
+
+    @Test
     void an_expiry_that_open_connections_hide_warns_against_a_restart() {
         assertThat(Ward.secured()
                         .file(1, Role.PEER, "expired")

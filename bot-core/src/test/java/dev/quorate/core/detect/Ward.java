@@ -241,6 +241,13 @@ final class Ward {
         return this;
     }
 
+    /// Makes one file serve both ports.
+    Ward oneFile(int number, String certificate) {
+        var own = file(number, Role.PEER, certificate).files.get(number);
+        own.put(Role.SERVER, own.get(Role.PEER));
+        return shows(number, certificate, false);
+    }
+
     Ward bot(String certificate, String authority) {
         credentials = new Credentials(
                 Optional.of(new Credentials.Pem("/etc/quorate/ca.pem", Optional.of(chain(authority)))),
