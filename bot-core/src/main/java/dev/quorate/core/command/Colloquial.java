@@ -117,7 +117,8 @@ public record Colloquial(Grammar grammar, Known known) {
                                         || !(Vocabulary.has(word)
                                                 || known.cluster(word).isPresent()));
             case ParsedCommand.Question(var kind, var cluster, var word) ->
-                isCluster(cluster) && (word.isEmpty() || isArgument(kind, lower(word)));
+                isCluster(cluster)
+                        && (word.isEmpty() || kind == ParsedCommand.Kind.UPGRADE || isArgument(kind, lower(word)));
             case ParsedCommand.Wanted _,
                     ParsedCommand.Recheck _,
                     ParsedCommand.Approve _,
