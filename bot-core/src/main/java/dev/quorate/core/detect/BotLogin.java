@@ -2,6 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -14,6 +15,7 @@ import dev.quorate.core.finding.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// etcd answers, and turns the bot away.
 final class BotLogin implements Detector {
@@ -32,6 +34,8 @@ final class BotLogin implements Detector {
             "The bot's user does not have the role `root`.",
             "Grant the role.");
 
+    private static final String OWN_TROUBLE = "This is my own trouble. The cluster may be well.";
+
     @Override
     public List<Code> codes() {
         return List.of(PASSWORD, ROLE);
@@ -41,8 +45,26 @@ final class BotLogin implements Detector {
     public List<Finding> in(ClusterState seen) {
         return Patient.all(seen).stream()
                 .flatMap(member -> member.vitals().denial().map(denial -> finding(denial, member)).stream())
-                .limit(1)
+                .findFirst()
+                .or(() -> unspecified(seen))
+                .stream()
                 .toList();
+    }
+
+    /// Asking for the reason takes another login, for which the first answer may not have had the time.
+    private static Optional<Finding> unspecified(ClusterState seen) {
+        return seen.endpoints().stream()
+                .flatMap(view -> view instanceof EndpointView.Silent silent
+                                && silent.kind() == EndpointView.Silence.DENIED
+                                && seen.exam().of(view.endpoint()).isPresent()
+                        ? Stream.of(silent)
+                        : Stream.empty())
+                .findFirst()
+                .map(silent -> PASSWORD.at(new Subject.Bot(), "etcd does not let me in.")
+                        .shownBy(Clue.read(silent.evidence().at(), silent.endpoint() + ": " + silent.why() + "."))
+                        .meaning(OWN_TROUBLE)
+                        .curedBy(new Cure.ByHand("Check auth.username and auth.password-file in my configuration, and"
+                                + " that this user has the role root. If the login was only slow, ask again.")));
     }
 
     private static Finding finding(Vitals.Denial denial, Patient member) {
@@ -71,7 +93,7 @@ final class BotLogin implements Detector {
         };
         return found.shownBy(
                         Clue.read(member.view().evidence().at(), member.view().endpoint() + " denies me access."))
-                .meaning("This is my own trouble. The cluster may be well.");
+                .meaning(OWN_TROUBLE);
     }
 
     /// Without a login, etcd takes the common name of the certificate for the user.

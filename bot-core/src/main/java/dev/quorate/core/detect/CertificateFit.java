@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
@@ -15,6 +16,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -58,7 +60,7 @@ final class CertificateFit implements Detector {
 
     private static final Pattern WRONG_USAGE = Pattern.compile("incompatible key usage");
     private static final Pattern REFUSAL =
-            Pattern.compile("^(?!.*rejected connection).*remote error: tls: [a-z ]{0,40}certificate");
+            Pattern.compile("^(?!.*(?:rejected connection|grpc: )).*remote error: tls: [a-z ]{0,40}certificate");
     private static final Pattern COMPLAINT = Pattern.compile("x509: |tls: .*certificate");
 
     @Override
@@ -174,8 +176,14 @@ final class CertificateFit implements Detector {
     /// The log is the last resort, for reasons that no file shows.
     private static Optional<Finding> refused(Patient member) {
         var seen = member.seen();
+        var started = seen.exam()
+                .of(member.host())
+                .flatMap(HostExam::process)
+                .map(HostExam.EtcdProcess::started)
+                .orElse(Instant.MIN);
         if (member.serves()
-                || member.logged(REFUSAL).isEmpty()
+                || member.isSilent(EndpointView.Silence.DENIED)
+                || member.logged(REFUSAL).stream().noneMatch(line -> line.at().isAfter(started))
                 || Stream.of(new CertificateDates(), new StaleCertificates())
                         .flatMap(other -> other.in(seen).stream())
                         .anyMatch(Finding::matters)) {

@@ -182,6 +182,13 @@ final class AccessCausesTest {
     }
 
     @Test
+    void a_denial_whose_reason_came_too_late_is_still_the_bots_trouble() {
+        var ward = Ward.secured().silent(2, Silence.DENIED).logs(2, 1, "remote error: tls: bad certificate");
+
+        ward.only("bot-login-refused bot");
+    }
+
+    @Test
     void a_wrong_scheme_is_found_both_ways() {
         assertThat(new Ward()
                         .allSilent(Silence.OTHER)
