@@ -272,7 +272,7 @@ final class SshHostsTest {
         var unreached = unreached();
         assertThat(unreached.obstacle()).isEqualTo(Obstacle.UNREACHABLE);
         assertThat(unreached.why()).isEqualTo("it closed the connection before the login");
-        assertThat(unreached.instead()).contains("it may be starting").contains("locked the account");
+        assertThat(unreached.instead()).contains("may be starting").contains("locked the account");
     }
 
     @Test
