@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   The house rules of the build. Every version is written here, once; a module names what it uses and nothing else.
-  Why each rule exists: docs/decisions/0001-build-and-house-checks.md.
-  Why each dependency exists: docs/decisions/0002-dependencies.md.
+  Why each rule exists: docs/development/decisions/0001-build-and-house-checks.md.
+  Why each dependency exists: docs/development/decisions/0002-dependencies.md.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

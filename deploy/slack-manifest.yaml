@@ -1,4 +1,4 @@
-# The app at Slack that Quorate speaks as. docs/slack.md says what to do with it.
+# The app at Slack that Quorate speaks as. docs/start/slack.md says what to do with it.
 # Every scope has its reason; the specs hold this list against the methods and events that the code uses.
 display_information:
   name: Quorate

@@ -40,7 +40,7 @@ lay_deb() { # FOLDER
   sed -e '1,/^\[Unit\]/{/^#/d}' -e 's,/opt/quorate/deploy/,/usr/bin/,' -e 's/^Group=.*/Group=quorate/' "$root/deploy/quorate.service" \
     | put "$1/usr/lib/systemd/system/quorate.service"
   printf '# %s\n' 'The configuration of Quorate; `sudo quorate init` fills it in. After a change: sudo systemctl reload quorate' \
-    'Every key is explained in /usr/share/doc/quorate/docs/configuration.md.' | put "$1/etc/quorate/quorate.yaml"
+    'Every key is explained in /usr/share/doc/quorate/docs/reference/configuration.md.' | put "$1/etc/quorate/quorate.yaml"
   install "$root"/deploy/packaging/package.d/{preinst,postinst,prerm,postrm} "$1/DEBIAN/"
   echo /etc/quorate/quorate.yaml >"$1/DEBIAN/conffiles"
   cat >"$1/DEBIAN/control" <<CONTROL

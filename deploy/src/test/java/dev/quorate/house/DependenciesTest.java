@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Each library that we name is a decision with a line of its own in docs/decisions/0002-dependencies.md.
+/// Each library that we name is a decision with a line of its own in docs/development/decisions/0002-dependencies.md.
 final class DependenciesTest {
     private static final int MOST_IN_PRODUCT = 25;
 
@@ -55,7 +55,7 @@ final class DependenciesTest {
     }
 
     private static Map<String, String> table() {
-        return ROW.matcher(Tree.text(Tree.root().resolve("docs/decisions/0002-dependencies.md")))
+        return ROW.matcher(Tree.text(Tree.root().resolve("docs/development/decisions/0002-dependencies.md")))
                 .results()
                 .collect(Collectors.toMap(
                         (MatchResult row) -> row.group(1), row -> row.group(2), (first, _) -> first, TreeMap::new));

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Checks that docs/commands.md has every command of the grammar. `-Dgolden.write=true` writes them there.
+/// Checks that docs/reference/commands.md has every command of the grammar. `-Dgolden.write=true` writes them there.
 final class CommandsPageTest {
-    private static final Path PAGE = Path.of("../docs/commands.md");
+    private static final Path PAGE = Path.of("../docs/reference/commands.md");
     private static final String START = "<!-- commands -->\n";
     private static final String END = "<!-- end -->";
     private static final String DECISIONS = "Votes and orders";

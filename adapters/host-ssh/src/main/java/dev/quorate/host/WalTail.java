@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The end of a write-ahead log, and the record that commits all entries before it. The leader of a one-member cluster
-/// writes the same record to its own log. See docs/decisions/0010-commit-before-a-lone-start.md.
+/// writes the same record to its own log. See docs/development/decisions/0010-commit-before-a-lone-start.md.
 ///
 /// - `rewritten`: entries that are written again before it, to replace those with the same indexes
 record WalTail(WalFile file, WalRecords.Position position, WalEnd log, List<ProtoFields> rewritten) {

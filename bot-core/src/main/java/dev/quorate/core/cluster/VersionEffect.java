@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The single table of version-specific etcd behavior that matters to a repair or an upgrade. docs/versions.md shows
+/// The single table of version-specific etcd behavior that matters to a repair or an upgrade.
+/// docs/reference/versions.md shows
 /// the same rows.
 ///
 /// - `effect`: a clause that follows `etcd 3.5.16`

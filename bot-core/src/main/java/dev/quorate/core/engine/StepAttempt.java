@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /// One step of a plan, forward or back: its actions, its proof, and the guards' verdict on it. Pure.
 record StepAttempt(Plan plan, Mark mark) {
-    /// A command on a host starts only on our signal, so none starts after its connection is gone (docs/hosts.md). One
+    /// A command on a host starts only on our signal, so none starts after its connection is gone
+    /// (docs/reference/hosts.md). One
     /// that has started is safe to repeat; this wait only lets it finish.
     private static final Duration HOST_BARRIER = Duration.ofSeconds(2);
 

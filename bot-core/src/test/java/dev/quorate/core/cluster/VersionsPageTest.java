@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Checks that docs/versions.md has the program's tables. `-Dgolden.write=true` writes them there.
+/// Checks that docs/reference/versions.md has the program's tables. `-Dgolden.write=true` writes them there.
 final class VersionsPageTest {
-    private static final Path PAGE = Path.of("../docs/versions.md");
+    private static final Path PAGE = Path.of("../docs/reference/versions.md");
     private static final String END = "<!-- end -->";
 
     @Test

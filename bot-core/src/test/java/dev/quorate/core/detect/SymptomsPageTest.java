@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 
 /// The page of symptoms is generated from the detectors. `-Dgolden.write=true` rewrites it.
 class SymptomsPageTest {
-    private static final Path PAGE = Path.of("../docs/symptoms.md");
+    private static final Path PAGE = Path.of("../docs/reference/symptoms.md");
 
     private static final String INTRODUCTION = """
         # Symptoms and cures
 
-        These are the causes that [`diagnose`](diagnosis.md) knows. A code never changes, so scripts may match it in `--json`. `X` stands for the member.
+        These are the causes that [`diagnose`](../operating/diagnosis.md) knows. A code never changes, so scripts may match it in `--json`. `X` stands for the member.
         """;
 
     @Test

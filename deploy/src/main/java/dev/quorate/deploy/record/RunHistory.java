@@ -81,7 +81,7 @@ public final class RunHistory {
         return told.getFirst().entry();
     }
 
-    /// Leaves out the unit settings that the plan holds, because they include passwords (docs/hosts.md).
+    /// Leaves out the unit settings that the plan holds, because they include passwords (docs/reference/hosts.md).
     public List<ObjectNode> json() {
         return told.stream()
                 .flatMap(event -> event.lines().stream().map(line -> json(event, line)))

@@ -100,7 +100,7 @@ final class DiscordFindingsTest {
 
     @Test
     void the_link_of_the_manual_asks_for_what_is_needed_and_no_more() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/discord.md")))
+        assertThat(Files.readString(Path.of("../docs/start/discord.md")))
                 .contains("scope=bot+applications.commands&permissions=" + Permissions.bits() + "\n");
     }
 

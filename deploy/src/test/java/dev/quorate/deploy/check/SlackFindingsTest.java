@@ -91,7 +91,7 @@ final class SlackFindingsTest {
         assertThat(lines())
                 .anyMatch(line -> line.startsWith("fail  slack: app token: Slack says ")
                         && line.endsWith("put an app-level token with the scope connections:write into its file"
-                                + " (docs/slack.md)"));
+                                + " (docs/start/slack.md)"));
     }
 
     @Test

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Checks that docs/configuration.md has every key, as it claims. The keys come from the program, which lists those of
+/// Checks that docs/reference/configuration.md has every key, as it claims. The keys come from the program, which lists
+/// those of
 /// a section when it finds an unknown key there.
 final class ConfigurationPageTest {
     private static final String LISTED = "unknown key; write one of ";
@@ -35,7 +36,7 @@ final class ConfigurationPageTest {
         "syslog, ''"
     })
     void the_page_has_every_key(String key, String section) throws IOException {
-        var page = Files.readAllLines(Path.of("../docs/configuration.md"));
+        var page = Files.readAllLines(Path.of("../docs/reference/configuration.md"));
         assertThat(keysBeside(key)).contains(key).allMatch(one -> explains(page, section + one));
     }
 

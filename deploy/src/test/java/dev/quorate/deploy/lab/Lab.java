@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/// The lab as docs/lab.md describes it: hosts, three or as asked for, and `deploy/lab` to break and repair them. Host
+/// The lab as docs/development/lab.md describes it: hosts, three or as asked for, and `deploy/lab` to break and repair
+/// them. Host
 /// K is 10.0.1.K.
 final class Lab {
     static final int HOSTS = 3;

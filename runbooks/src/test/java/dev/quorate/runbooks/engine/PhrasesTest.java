@@ -47,7 +47,7 @@ final class PhrasesTest {
                         .collect(Collectors.joining("\n")));
     }
 
-    /// docs/commands.md pins the summaries already.
+    /// docs/reference/commands.md pins the summaries already.
     private static String withoutSummaries(String why) {
         return GRAMMAR.offers().stream()
                 .map(Offer::summary)

@@ -68,7 +68,8 @@ final class Advice {
                 "There is no such channel: check its id in the configuration, or bind another room.";
             case Codes.MISSING_ACCESS -> "The bot does not see that channel: give its role View Channel there.";
             case Codes.MISSING_PERMISSIONS ->
-                "The bot's role lacks a permission there: `quorate check` says which; docs/discord.md has all of them.";
+                "The bot's role lacks a permission there: `quorate check` says which; docs/start/discord.md has all of"
+                        + " them.";
             case Codes.CANNOT_MESSAGE_USER -> "That person takes no direct messages from the bot.";
             case Codes.UNKNOWN_MESSAGE -> "Somebody deleted the message.";
             case Codes.THREAD_LOCKED -> "Somebody locked the thread: unlock it, or give the bot's role Manage Threads.";

@@ -78,7 +78,7 @@ final class EventRouter implements EventListener {
                         _ -> LOG.info("Discord: /{} is there in guild {}", CommandTree.ROOT, guild.getId()),
                         why -> LOG.warn(
                                 "Discord did not take /{} in guild {}: {}. Install the app there again, with the link"
-                                        + " of docs/discord.md; until then mentions work",
+                                        + " of docs/start/discord.md; until then mentions work",
                                 CommandTree.ROOT,
                                 guild.getId(),
                                 why.getMessage()));

@@ -70,7 +70,7 @@ public final class SetupCheck {
                         "app token",
                         () -> methods.appsConnectionsOpen(request -> request.token(appToken.secret())),
                         "put an app-level token with the scope " + Permissions.ofAppToken()
-                                + " into its file (docs/slack.md)")
+                                + " into its file (docs/start/slack.md)")
                 .ifPresent(_ -> good("app token: Socket Mode may be used"));
     }
 

@@ -20,7 +20,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /// seconds at most, so slow clients are disconnected.
 final class HttpTransport implements Transport {
     /// Slack itself gives up after 3 s. A deliberately slow client can still occupy all connections. Only the proxy
-    /// can identify that client, and docs/slack.md says what the proxy must do.
+    /// can identify that client, and docs/start/slack.md says what the proxy must do.
     private static final Duration CONNECTION = Duration.ofSeconds(4);
 
     private static final int HEADER_BYTES = 8 * 1024;
