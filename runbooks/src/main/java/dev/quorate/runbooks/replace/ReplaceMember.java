@@ -115,8 +115,17 @@ public final class ReplaceMember implements Runbook {
                 .or(guards::directory)
                 .or(() -> guards.logOf(failed.id(), now.health().id())
                         .filter(_ -> !Stray.isCovered(now.seen(), now.health(), place.address())))
-                .or(() -> guards.runs(failed.peerUrls().getFirst()))
+                .or(() -> guards.runs(failed.peerUrls().getFirst())
+                        .map(refusal -> failed.started() ? refusal : addedWrongly(failed, refusals)))
                 .or(() -> guards.spaceFor(now.version()));
+    }
+
+    /// A replacement keeps the peer URL, and here that URL is the mistake.
+    private static Refusal addedWrongly(Member member, Refusals refusals) {
+        return refusals.no(
+                "It was added with the peer URL " + member.peerUrls().getFirst() + " and has never started. etcd on "
+                        + member.where() + " does not listen for peers there.",
+                "Ask `remove member " + member.id() + "`, then `add member` for " + member.where() + ".");
     }
 
     private static Planned planOn(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {

@@ -174,6 +174,14 @@ class MembershipFindingsTest {
     }
 
     @Test
+    void a_member_that_was_added_at_the_client_port_is_not_replaced_but_removed() {
+        var scene = SceneFactory.OLD.dead(3, 2).member(2, entry(2, "", Scene.client(2)));
+
+        assertThat(((Refusal) planned("replace member 10.0.1.2", scene)).text())
+                .contains("2379", "`remove member " + Scene.id(2));
+    }
+
+    @Test
     void a_name_in_the_member_list_is_no_wrong_address() {
         var named = three().member(2, entry(2, "node2", new Url("http", "node2.example", 2380)));
 
