@@ -48,7 +48,7 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
                 .filter(view -> isLate(view, first) && !known.has(view.endpoint(), clock.elapsed()))
                 .map(EndpointView::endpoint)
                 .toList();
-        var again = secondDeadline(doubtful, visits);
+        var again = secondDeadline(doubtful, endpoints, visits);
         var views = again.isZero() ? first : better(first, askOnce(endpoints, again));
         // If all are late, the cause may well be the bot's: it has just started, or its machine is overloaded.
         var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
@@ -62,9 +62,9 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
         return views;
     }
 
-    /// Returns zero if there is no second try.
-    private Duration secondDeadline(List<Url> doubtful, List<Visit> visits) throws InterruptedException {
-        if (doubtful.isEmpty() || purpose == Purpose.DECISION) {
+    /// Returns zero if there is no second try. If all are late, the bot itself may have stalled.
+ private Duration secondDeadline(List<Url> doubtful, List<Url> all, List<Visit> visits) throws InterruptedException {
+        if (doubtful.isEmpty() || purpose == Purpose.DECISION || doubtful.size() == all.size()) {
             return doubtful.isEmpty() ? Duration.ZERO : ENDPOINT;
         }
         var hosts = Observer.all(visits.stream()

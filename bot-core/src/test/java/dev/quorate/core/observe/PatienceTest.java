@@ -163,6 +163,15 @@ final class PatienceTest {
         assertThat(((ClusterHealth.Clear) health).quorum().healthy()).isEqualTo(3);
     }
 
+    @Test
+    void an_answer_asks_again_if_nothing_at_all_was_in_time() throws Exception {
+        List.of(1, 2, 3).forEach(cluster::unreachable);
+        var timeouts = new AtomicInteger(3);
+        change = view -> timeouts.getAndDecrement() > 0 ? late(view) : view;
+
+        assertThat(new Observer(watched, clock, Patience.Purpose.ANSWER).look(List.of()).health()).isInstanceOf(ClusterHealth.Clear.class);
+    }
+
     private EndpointView told(EndpointView view) {
         if (view.endpoint().equals(third)) {
             tries.add(view);

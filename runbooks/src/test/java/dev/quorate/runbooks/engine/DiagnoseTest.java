@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.engine;
 
+import dev.quorate.core.run.RunEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.finding.Finding;
@@ -85,6 +86,27 @@ class DiagnoseTest {
         assertThat(report.text())
                 .contains("\n  resume " + plan, "\n  abort " + plan)
                 .doesNotContain("recover cluster", "replace member");
+    }
+
+    @Test
+    void a_run_that_halts_records_the_cause_and_offers_no_other_plan() throws InterruptedException {
+        bot.interceptor.before("Start", () -> bot.cluster.giveToRoot(2));
+        bot.runs("restart member 10.0.1.2");
+        bot.awaits(RunState.NEEDS_PERSON);
+
+        assertThat(bot.record()).filteredOn(RunEvent.Diagnosed.class::isInstance).singleElement().satisfies(event -> {
+            var cause = ((RunEvent.Diagnosed) event).findings().getFirst();
+            assertThat(cause.code().id()).isEqualTo("wrong-owner");
+            assertThat(cause.commands()).isEmpty();
+        });
+        assertThat(report().findings()).extracting(finding -> finding.code().id()).containsExactly("own-run-halted", "wrong-owner");
+    }
+
+    @Test
+    void a_stopped_member_is_replaced_on_request_and_the_card_names_the_start() throws InterruptedException {
+        bot.cluster.kill(2);
+
+        assertThat(remarks("replace member 10.0.1.2")).anyMatch(remark -> remark.startsWith(Plan.MILDER) && remark.contains("`start member 10.0.1.2`"));
     }
 
     @Test
