@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.contract.JournalContract.EventSamples;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Outbox;
 import dev.quorate.core.port.Outbox.OutboxEntry;
@@ -177,6 +179,24 @@ public abstract class OutboxContract {
             after = page.getLast().number();
         }
         assertThat(read).isEqualTo(HOUR_OF_OUTAGE);
+    }
+
+    @Test
+    void a_report_and_a_refusal_keep_their_findings() {
+        var outbox = store().outbox();
+        var report = Reports.quoting("no space left").attaching(new Report.Attachment("a.txt", "All", "text"));
+        var sent = List.of(
+                new Outgoing(SLACK, new Notice.Reported(report)),
+                new Outgoing(
+                        SLACK,
+                        new Notice.Refused(
+                                new Refusal("No.", "Full.", "Free."), Notice.Audience.ROOM, report.findings())));
+
+        outbox.put(START, sent);
+
+        assertThat(outbox.waiting("slack", 0, 10))
+                .extracting(entry -> entry.outgoing())
+                .isEqualTo(sent);
     }
 
     private static Outgoing said(String text) {

@@ -149,6 +149,7 @@ public abstract class RenderingContract<M> {
                 new Notice.StepChanged(
                         RUN, "7f3a91c2", Mark.forward(3), Notice.StepState.FAILED, "!!  step 3 of 14: " + line),
                 new Notice.HealthSeen("", false, line),
+                new Notice.Reported(Reports.quoting(line)),
                 new Notice.Answered(line),
                 new Notice.Answered(line + "\n" + line),
                 new Notice.Timed(

@@ -35,6 +35,15 @@ public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> cli
         return peerUrls.isEmpty() ? id.hex() : peerUrls.getFirst().host();
     }
 
+    /// Like `where`, and with the client port where members may share the host.
+    public String endpoint() {
+        return clientUrls.stream()
+                .filter(url -> url.host().equals(where()))
+                .map(Url::brief)
+                .findFirst()
+                .orElse(where());
+    }
+
     @Override
     public int compareTo(Member other) {
         return id.compareTo(other.id);

@@ -43,7 +43,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
                 clear.members().stream()
                         .flatMap(member -> clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)
                                         && found.stream().noneMatch(finding -> explains(finding, member))
-                                ? Stream.of(down(new Address(member.where()), why))
+                                ? Stream.of(down(new Address(member.where()), member.endpoint(), why))
                                 : Stream.empty())
                         .toList();
             case ClusterHealth.NoQuorum _ ->
@@ -53,7 +53,10 @@ record Unexplained(ClusterState seen, List<Finding> found) {
                                 .flatMap(view -> view instanceof EndpointView.Silent silent
                                                 && !isExplained(finding -> finding.isOn(
                                                         view.endpoint().address()))
-                                        ? Stream.of(down(view.endpoint().address(), silent.why()))
+                                        ? Stream.of(down(
+                                                view.endpoint().address(),
+                                                view.endpoint().brief(),
+                                                silent.why()))
                                         : Stream.empty())
                                 .toList();
             case ClusterHealth.Blind(var reasons) ->
@@ -71,8 +74,8 @@ record Unexplained(ClusterState seen, List<Finding> found) {
         return finding.matters() && finding.subject() instanceof Subject.Host(var host) && member.isAt(host);
     }
 
-    private Finding down(Address host, String why) {
-        var finding = DOWN.on(host, host + " is down, and I do not know why.").shownBy(Clue.read(seen.at(), why));
+    private Finding down(Address host, String name, String why) {
+        var finding = DOWN.on(host, name + " is down, and I do not know why.").shownBy(Clue.read(seen.at(), why));
         if (seen.unit(host).isEmpty()) {
             return finding.meaning(withoutLogin(host))
                     .curedBy(new Cure.ByHand(

@@ -63,7 +63,7 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
     }
 
     /// Returns zero if there is no second try. If all are late, the bot itself may have stalled.
- private Duration secondDeadline(List<Url> doubtful, List<Url> all, List<Visit> visits) throws InterruptedException {
+    private Duration secondDeadline(List<Url> doubtful, List<Url> all, List<Visit> visits) throws InterruptedException {
         if (doubtful.isEmpty() || purpose == Purpose.DECISION || doubtful.size() == all.size()) {
             return doubtful.isEmpty() ? Duration.ZERO : ENDPOINT;
         }

@@ -22,7 +22,7 @@ record MemberTable(ClusterState seen) {
     List<Report.Row> rows() {
         var entries = seen.health() instanceof ClusterHealth.Clear clear
                 ? clear.members().stream()
-                        .sorted(Comparator.comparing(Member::where))
+                        .sorted(Comparator.comparing(Member::endpoint))
                         .map(member -> of(clear, member))
                         .toList()
                 : seen.endpoints().stream().map(this::of).toList();
@@ -46,10 +46,10 @@ record MemberTable(ClusterState seen) {
         if (clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
             facts.add(why);
             facts.addAll(unit(new Address(member.where())));
-            return new Entry("DOWN", member.where(), facts);
+            return new Entry("DOWN", member.endpoint(), facts);
         }
         seen.answeringAs(member.id()).ifPresent(view -> facts.addAll(figures(view)));
-        return new Entry("up", member.where(), facts);
+        return new Entry("up", member.endpoint(), facts);
     }
 
     private Entry of(EndpointView view) {
@@ -58,7 +58,7 @@ record MemberTable(ClusterState seen) {
             case EndpointView.Answered answered ->
                 new Entry(
                         "up",
-                        host.value(),
+                        view.endpoint().brief(),
                         Stream.concat(
                                         Stream.of(
                                                 answered.reading() instanceof EndpointView.Current
@@ -71,7 +71,7 @@ record MemberTable(ClusterState seen) {
             case EndpointView.Silent silent ->
                 new Entry(
                         silent.kind() == EndpointView.Silence.REFUSED ? "DOWN" : "?",
-                        host.value(),
+                        view.endpoint().brief(),
                         Stream.concat(Stream.of(silent.why()), unit(host).stream())
                                 .toList());
         };

@@ -169,7 +169,10 @@ final class PatienceTest {
         var timeouts = new AtomicInteger(3);
         change = view -> timeouts.getAndDecrement() > 0 ? late(view) : view;
 
-        assertThat(new Observer(watched, clock, Patience.Purpose.ANSWER).look(List.of()).health()).isInstanceOf(ClusterHealth.Clear.class);
+        assertThat(new Observer(watched, clock, Patience.Purpose.ANSWER)
+                        .look(List.of())
+                        .health())
+                .isInstanceOf(ClusterHealth.Clear.class);
     }
 
     private EndpointView told(EndpointView view) {

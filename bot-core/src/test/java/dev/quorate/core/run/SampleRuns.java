@@ -6,6 +6,7 @@ import dev.quorate.core.approval.Vote;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Refusal;
 import java.time.Duration;
@@ -81,7 +82,9 @@ public final class SampleRuns {
             case "rebooted" ->
                 List.of(
                         new RunEvent.Repeated(Mark.forward(3), 2),
-                        new RunEvent.Rebooted(Mark.forward(3), Plans.HOST, "other"));
+                        new RunEvent.Rebooted(Mark.forward(3), Plans.HOST, "other"),
+                        new RunEvent.Diagnosed(
+                                List.of(Findings.codes().getFirst().on(Plans.HOST, "10.0.1.2 is unwell."))));
             case "recovered" -> List.of(new RunEvent.Recovered("step 1 was untouched."));
             case "closed" -> List.of(new RunEvent.Closed(RunState.of(parts[1]), "The end."));
             default -> throw new IllegalArgumentException(word);

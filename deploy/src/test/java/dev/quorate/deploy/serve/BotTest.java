@@ -74,7 +74,7 @@ final class BotTest {
     void a_bot_starts_beside_a_dead_cluster_answers_and_stops() throws CannotListen {
         var bot = start();
         assertThat(chat(0, "-c", "help")).contains("replace member");
-        assertThat(chat(1, "-c", "health")).contains("http://127.0.0.1:1");
+        assertThat(chat(1, "-c", "health")).contains("127.0.0.1:1 is down");
         assertThat(bot.stop(SOON)).isTrue();
         assertThat(temporary.resolve("chat.sock")).doesNotExist();
     }

@@ -1,12 +1,12 @@
 package dev.quorate.runbooks.engine;
 
-import dev.quorate.core.run.RunEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.Golden;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -94,19 +94,25 @@ class DiagnoseTest {
         bot.runs("restart member 10.0.1.2");
         bot.awaits(RunState.NEEDS_PERSON);
 
-        assertThat(bot.record()).filteredOn(RunEvent.Diagnosed.class::isInstance).singleElement().satisfies(event -> {
-            var cause = ((RunEvent.Diagnosed) event).findings().getFirst();
-            assertThat(cause.code().id()).isEqualTo("wrong-owner");
-            assertThat(cause.commands()).isEmpty();
-        });
-        assertThat(report().findings()).extracting(finding -> finding.code().id()).containsExactly("own-run-halted", "wrong-owner");
+        assertThat(bot.record())
+                .filteredOn(RunEvent.Diagnosed.class::isInstance)
+                .singleElement()
+                .satisfies(event -> {
+                    var cause = ((RunEvent.Diagnosed) event).findings().getFirst();
+                    assertThat(cause.code().id()).isEqualTo("wrong-owner");
+                    assertThat(cause.commands()).isEmpty();
+                });
+        assertThat(report().findings())
+                .extracting(finding -> finding.code().id())
+                .containsExactly("own-run-halted", "wrong-owner");
     }
 
     @Test
     void a_stopped_member_is_replaced_on_request_and_the_card_names_the_start() throws InterruptedException {
         bot.cluster.kill(2);
 
-        assertThat(remarks("replace member 10.0.1.2")).anyMatch(remark -> remark.startsWith(Plan.MILDER) && remark.contains("`start member 10.0.1.2`"));
+        assertThat(remarks("replace member 10.0.1.2"))
+                .anyMatch(remark -> remark.startsWith(Plan.MILDER) && remark.contains("`start member 10.0.1.2`"));
     }
 
     @Test

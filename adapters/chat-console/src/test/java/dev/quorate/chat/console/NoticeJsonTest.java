@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.contract.Reports;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
@@ -60,6 +61,7 @@ final class NoticeJsonTest {
                 Map.entry("spill", Samples.spill("raft: stopped")),
                 Map.entry("journal", Samples.journal("raft: stopped", "bell \u0007 rings")),
                 Map.entry("health", Samples.health(false)),
+                Map.entry("diagnosis", new Notice.Reported(Reports.quoting("no space left on device"))),
                 Map.entry("answer", new Notice.Answered("10.0.1.1 leads\nten \u202eseven")),
                 Map.entry("preview", Samples.previewed()),
                 Map.entry(

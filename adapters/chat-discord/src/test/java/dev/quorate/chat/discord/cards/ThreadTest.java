@@ -2,6 +2,7 @@ package dev.quorate.chat.discord.cards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.contract.Reports;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
@@ -232,6 +233,7 @@ final class ThreadTest {
                 new Notice.HealthSeen(Scenes.RUN.value(), false, "health: 3 voters, 2 healthy, quorum 2, can lose 0"),
                 new Notice.HealthSeen("", true, "prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
+                new Notice.Reported(Reports.quoting("no space left on device")),
                 new Notice.Offered("I do not know that.", List.of("health", "members")),
                 new Notice.AlreadyAsked(Scenes.waiting(Scenes.replace(), Scenes.ONE)),
                 new Notice.Timed(

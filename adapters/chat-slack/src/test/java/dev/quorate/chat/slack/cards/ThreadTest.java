@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.cards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
+import dev.quorate.contract.Reports;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.layout.Document;
@@ -131,6 +132,7 @@ final class ThreadTest {
                         "??  undo of step 2 of 14: outcome unknown: no answer. I am checking whether it happened."),
                 new Notice.HealthSeen(Scenes.RUN.value(), false, "health: 3 voters, 2 healthy, quorum 2, can lose 0"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
+                new Notice.Reported(Reports.quoting("no space left on device")),
                 new Notice.Broken("", "I cannot write my record; nothing was begun. Free some disk."));
     }
 
