@@ -36,6 +36,11 @@ final class OwnRemoval {
         }
     }
 
+    /// Whether the next entry may have to be written again.
+    boolean isPending() {
+        return !entries.isEmpty();
+    }
+
     /// Returns the entries from the removal on, with an empty one in its place. None if there is no such removal.
     List<ProtoFields> without() {
         return List.copyOf(entries);

@@ -49,7 +49,7 @@ record WalEnd(boolean hasEntry, long term, long index, long seenTerm, long vote,
         var removal = new OwnRemoval();
         for (var file : files) {
             var last = file.equals(files.getLast());
-            var records = new WalRecords(log, file, last, checksum);
+            var records = new WalRecords(log, file, last, checksum, removal::isPending);
             switch (end.scan(records, each.andThen(removal::note))) {
                 case ScanFailed(var why) -> {
                     return new Damaged(why);

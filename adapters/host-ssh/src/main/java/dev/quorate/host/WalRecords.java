@@ -1,12 +1,14 @@
 package dev.quorate.host;
 
 import dev.quorate.core.database.ProtoFields;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /// Reads the records of one write-ahead log file and verifies their checksums. It keeps one piece in memory.
@@ -21,9 +23,13 @@ final class WalRecords {
     /// Only the file limits a record, so it is read in pieces. All numbers of a record are in its first piece.
     private static final int PIECE = 128 * SECTOR;
 
+    /// Ten times etcd's default limit for a request.
+    private static final int LARGEST_KEPT = 16 << 20;
+
     private final InputStream log;
     private final long bytes;
     private final boolean last;
+    private final BooleanSupplier keepsWhole;
     private long offset;
     private int checksum;
     private Position end = new Position(0, 0, "");
@@ -35,7 +41,9 @@ final class WalRecords {
     record Position(long offset, int checksum, String found) {}
 
     /// `log` continues after this file. `checksum` covers all earlier records, and is zero if none was read.
-    WalRecords(InputStream log, WalFile file, boolean last, int checksum) {
+    /// While `keepsWhole` is true, a long record is kept whole too.
+    WalRecords(InputStream log, WalFile file, boolean last, int checksum, BooleanSupplier keepsWhole) {
+        this.keepsWhole = keepsWhole;
         this.log = log;
         this.bytes = file.bytes();
         this.last = last;
@@ -45,7 +53,7 @@ final class WalRecords {
     /// The result of reading the next record.
     sealed interface Next {}
 
-    /// `data` is complete only in a short record. `start` has its first bytes in any case.
+    /// `data` is complete only in a short or a kept record. `start` has its first bytes in any case.
     record Whole(long type, ProtoFields data, ByteBuffer start) implements Next {}
 
     /// No more records.
@@ -94,6 +102,12 @@ final class WalRecords {
         var record = ProtoFields.ofStart(ByteBuffer.wrap(first, 0, (int) Math.min(length, first.length)));
         var sum = ResumableCrc32c.update(checksum, record.bytes(3));
         var torn = hasEmptySector(first, start);
+        var rest = new ByteArrayOutputStream();
+        var isKept = keepsWhole.getAsBoolean();
+        if (isKept && length > LARGEST_KEPT) {
+            return new Damaged("the record at byte " + start
+                    + " follows its member's removal and is too large to be written again");
+        }
         // The data is the last field, so all that follows the first piece belongs to it.
         while (offset < start + length + padding) {
             var from = offset;
@@ -101,9 +115,18 @@ final class WalRecords {
             var used = Math.clamp(start + length - from, 0, piece.length);
             sum = ResumableCrc32c.update(sum, ByteBuffer.wrap(piece, 0, used));
             torn |= hasEmptySector(piece, from);
+            if (isKept) {
+                rest.write(piece, 0, used);
+            }
         }
+        var data = rest.size() == 0
+                ? record.bytes(3)
+                : ByteBuffer.allocate(record.bytes(3).remaining() + rest.size())
+                        .put(record.bytes(3).duplicate())
+                        .put(rest.toByteArray())
+                        .flip();
         return fits(record, sum)
-                ? new Whole(record.number(1), ProtoFields.of(record.bytes(3)), record.bytes(3))
+                ? new Whole(record.number(1), ProtoFields.of(data), record.bytes(3))
                 : last && torn
                         ? new Torn()
                         : new Damaged("the record at byte " + start + " does not match its checksum");

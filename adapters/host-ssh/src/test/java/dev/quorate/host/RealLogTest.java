@@ -282,12 +282,14 @@ final class RealLogTest {
     @Test
     void a_member_whose_own_removal_was_never_committed_goes_on_alone_with_all_writes() throws Exception {
         try (var member = new RealMember(data, 100_000, "--strict-reconfig-check=false", "--election-timeout=3000")) {
-            member.leaveWithoutQuorum("last");
+            var large = new byte[200_000];
+            Arrays.fill(large, (byte) 7);
+            member.leaveWithoutQuorum("last", large);
             member.kill();
             assertThat(commit(tail()).err()).isEmpty();
             member.start("--force-new-cluster");
             member.put("next", new byte[] {8});
-            assertThat(member.get("last")).containsExactly(7);
+            assertThat(member.get("last")).isEqualTo(large);
         }
     }
 

@@ -75,7 +75,7 @@ final class RealMember implements AutoCloseable {
 
     /// Adds a voter that never starts, so that nothing is committed any more. While this member still leads, asks for
     /// its own removal and then for a write. Both get into its log, and neither gets an answer.
-    void leaveWithoutQuorum(String key) throws IOException, InterruptedException {
+    void leaveWithoutQuorum(String key, byte[] value) throws IOException, InterruptedException {
         var own = post("/v3/maintenance/status", "{}")
                 .path("header")
                 .path("member_id")
@@ -83,7 +83,9 @@ final class RealMember implements AutoCloseable {
         post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + freePort() + "\"]}");
         unanswered("/v3/cluster/member/remove", "{\"ID\":\"" + own + "\"}");
         unanswered(
-                "/v3/kv/put", "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\",\"value\":\"Bw==\"}");
+                "/v3/kv/put",
+                "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\",\"value\":\"" + base64(value)
+                        + "\"}");
     }
 
     private void unanswered(String path, String body) {
