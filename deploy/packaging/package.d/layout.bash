@@ -16,8 +16,16 @@ lay_manuals() {
   "$root/deploy/quorate" completion bash | put "$tree/share/bash-completion/completions/quorate"
   "$root/deploy/quorate" completion zsh | put "$tree/share/zsh/vendor-completions/_quorate"
   "$root/deploy/quorate" completion fish | put "$tree/share/fish/vendor_completions.d/quorate.fish"
-  mkdir -p "$tree/share/doc/quorate"
-  cp -r "$root"/{README.md,CHANGELOG.md,docs,deploy/slack-manifest.yaml,deploy/quorate.service} "$tree/share/doc/quorate/"
+  lay_pages "$tree/share/doc/quorate"
+}
+
+# Each file keeps its path, so that the links between pages work. PagesTest follows them in what this lays out.
+lay_pages() { # FOLDER
+  mkdir -p "$1/deploy"
+  cp -r "$root"/{*.md,LICENSE,docs} "$1/"
+  cp "$root"/deploy/{quorate.service,slack-manifest.yaml} "$1/deploy/"
+  # Earlier packages had these two at the top.
+  cp "$1"/deploy/* "$1/"
 }
 
 # The bill of materials has the name and text of each library's license. Notices come from the libraries' jars.

@@ -7,14 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/// Checks that the files that pages name and the pages that they link exist.
+/// Checks that the files that pages name exist, and that their links work in the package.
 final class PagesTest {
     private static final Pattern FILE = Pattern.compile("`([\\w/-]+/[\\w-]+\\.(?:java|sh))`");
-    private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(?:#[^)]*)?\\)");
+    private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)[^)]*\\)");
+    private static final Pattern IMAGE = Pattern.compile("<img\\b[^>]*\\bsrc=[\"']([^\"']+)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
 
     @Test
     void each_file_of_the_code_that_a_page_names_is_there_once() throws IOException {
@@ -32,12 +38,85 @@ final class PagesTest {
     }
 
     @Test
-    void each_link_from_a_page_leads_to_a_file() throws IOException {
-        for (var page : pages()) {
-            assertThat(all(LINK, Tree.text(page)))
-                    .as("links of %s", page)
-                    .allMatch(link -> Files.exists(page.resolveSibling(link)));
-        }
+    void each_script_that_runs_on_a_host_is_named_on_the_page_of_hosts() throws IOException {
+        var scripts = files(Tree.root().resolve("adapters/host-ssh/src/main/resources"))
+                .map(file -> "`" + file.getFileName() + "`")
+                .filter(name -> name.endsWith(".sh`"))
+                .toList();
+
+        assertThat(Tree.text(Tree.root().resolve("docs/reference/hosts.md"))).contains(scripts);
+    }
+
+    @Test
+    void no_link_is_dead_in_the_package(@TempDir Path shipped) throws IOException, InterruptedException {
+        var laying = new ProcessBuilder(
+                        "bash",
+                        "-ec",
+                        "root=$1; source \"$root/deploy/packaging/package.d/layout.bash\"; lay_pages \"$2\"",
+                        "bash",
+                        Tree.root().toString(),
+                        shipped.toString())
+                .redirectErrorStream(true)
+                .start();
+        assertThat(laying.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(laying.getInputStream()).isEmpty();
+        assertThat(laying.exitValue()).isZero();
+
+        assertThat(pages())
+                .allMatch(page -> Files.exists(shipped.resolve(Tree.root().relativize(page))));
+        assertThat(shipped.resolve("quorate.service")).isRegularFile();
+        assertThat(shipped.resolve("slack-manifest.yaml")).isRegularFile();
+        assertThat(deadLinks(shipped)).isEmpty();
+    }
+
+    @Test
+    void a_link_is_dead_without_its_file_or_heading_and_outside_the_folder(@TempDir Path temporary) throws IOException {
+        var folder = Files.createDirectory(temporary.resolve("doc"));
+        Files.writeString(temporary.resolve("outside.md"), "");
+        Files.writeString(folder.resolve("b.md"), "## What's `--json`?\n```sh\n# comment\n```\n");
+        Files.writeString(folder.resolve("a.md"), """
+            # Top
+            [x](#top) [x](b.md) [x](b.md#whats---json) [x](https://etcd.io/#faq)
+            [x](#bottom) [x](b.md#comment) [x](../outside.md) ![x](gone.svg) <img width="5" src="gone.png">
+            """);
+
+        assertThat(deadLinks(folder))
+                .containsExactly(
+                        "a.md: #bottom",
+                        "a.md: b.md#comment",
+                        "a.md: ../outside.md",
+                        "a.md: gone.svg",
+                        "a.md: gone.png");
+    }
+
+    private static List<String> deadLinks(Path folder) throws IOException {
+        return markdownIn(folder)
+                .flatMap(page -> Stream.of(LINK, IMAGE)
+                        .flatMap(kind -> all(kind, prose(page)).stream())
+                        .filter(link -> !link.matches("https?://.*") && !leadsSomewhere(folder, page, link))
+                        .map(link -> folder.relativize(page) + ": " + link))
+                .toList();
+    }
+
+    private static boolean leadsSomewhere(Path folder, Path page, String link) {
+        var parts = link.split("#", 2);
+        var target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
+        return target.startsWith(folder)
+                && Files.exists(target)
+                && (parts.length == 1 || anchors(target).contains(parts[1]));
+    }
+
+    /// Returns the anchors that GitHub makes of the page's headings.
+    private static List<String> anchors(Path page) {
+        return all(HEADING, prose(page)).stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+
+    private static String prose(Path page) {
+        return CODE_BLOCK.matcher(Tree.text(page)).replaceAll("");
     }
 
     private static List<String> all(Pattern pattern, String text) {
@@ -45,14 +124,20 @@ final class PagesTest {
     }
 
     static List<Path> pages() throws IOException {
-        var pages = new ArrayList<Path>(List.of(
-                Tree.root().resolve("README.md"),
-                Tree.root().resolve("CONTRIBUTING.md"),
-                Tree.root().resolve("CHANGELOG.md")));
-        files(Tree.root().resolve("docs"))
-                .filter(file -> file.toString().endsWith(".md"))
-                .forEach(pages::add);
-        return pages;
+        try (var top = Files.list(Tree.root())) {
+            return Stream.concat(
+                            top.filter(PagesTest::isPage),
+                            markdownIn(Tree.root().resolve("docs")))
+                    .toList();
+        }
+    }
+
+    private static Stream<Path> markdownIn(Path folder) throws IOException {
+        return files(folder).filter(PagesTest::isPage);
+    }
+
+    private static boolean isPage(Path file) {
+        return file.toString().endsWith(".md");
     }
 
     private static List<String> code() throws IOException {
