@@ -7,9 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The texts that tell people why a vote does not count. All begin with the same sentence; docs/operating/approval.md
-/// lists
-/// them.
+/// The texts that tell people why a vote does not count. All begin with the same sentence.
+/// docs/operating/approval.md lists the reasons.
 final class Objections {
     private Objections() {}
 
