@@ -8,6 +8,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +21,8 @@ final class BadSettings implements HostCause {
     private static final Pattern INVALID = Pattern.compile(
             "(error verifying|failed to verify) flags|invalid (boolean )?value .{1,200} for (flag |-|ETCD_)"
                     + "|is not a valid flag|flag needs an argument|unexpected error (setting up|creating)"
-                    + "|expected IP in URL for binding|cannot listen on TLS for");
+                    + "|cannot listen on TLS for");
+    private static final Pattern NAMED = Pattern.compile("expected IP in URL for binding");
     private static final Pattern NOT_JOINING = Pattern.compile(
             "error validating peerURLs|couldn't find local name|--initial-cluster has .{1,300} but missing from"
                     + "|--initial-advertise-peer-urls has .{1,300} but missing from|--initial-cluster must include");
@@ -65,8 +67,8 @@ final class BadSettings implements HostCause {
         return errors.find(
                         TWICE,
                         GIVEN_TWICE,
-                        line -> line.group(1) + " is set, and a flag says the same",
-                        _ -> cures.edit("take out one of the two"))
+                        line -> line.group(1) + " is set both as a variable and as a flag",
+                        line -> cures.edit(surplus(host, line.group(1))))
                 .or(() -> errors.find(
                         UNKNOWN,
                         UNKNOWN_FLAG,
@@ -74,10 +76,30 @@ final class BadSettings implements HostCause {
                         line -> cures.edit("correct or take out --" + line.group(1))))
                 .or(() -> list(host))
                 .or(() -> errors.find(
+                        NAMED,
+                        BAD_VALUE,
+                        _ -> "a listen URL has a host name, and etcd needs an IP address there",
+                        _ -> cures.edit("write the host's IP address into that listen URL")))
+                .or(() -> errors.find(
                         INVALID,
                         BAD_VALUE,
                         _ -> "it refuses one of its settings",
                         _ -> cures.edit("correct that setting")));
+    }
+
+    /// The flag's value must stay, since it is the one that etcd used before 3.4. Another data directory would make an
+    /// empty member. A flag that is filled from the variable would be empty without it.
+    private static String surplus(ExaminedHost host, String variable) {
+        var flag = "--"
+                + variable.substring("ETCD_".length()).toLowerCase(Locale.ROOT).replace('_', '-');
+        var given = Pattern.compile("-" + flag.substring(2) + "[= ]\"?\\$\\{?" + variable + "\\b\\}?\"?( |$)");
+        var isCopy = host.unit()
+                .filter(unit ->
+                        given.matcher(String.join(" ", unit.arguments())).find())
+                .isPresent();
+        return isCopy
+                ? "take out the flag " + flag + ", which only repeats the variable,"
+                : "keep the value of " + flag + ", and take out the variable " + variable;
     }
 
     private static String unknown(ExaminedHost host, String flag) {

@@ -31,8 +31,8 @@ final class CannotListen implements HostCause {
             Layer.HOST,
             Severity.WARNING,
             "etcd exits with \"cannot assign requested address\".",
-            "The host no longer has the address that etcd is to listen at.",
-            "Give the host its address back.");
+            "A listen URL names an address that the host does not have.",
+            "Correct the URL, or give the host its address back.");
     private static final Code LOCK = new Code(
             "data-locked",
             Layer.HOST,
@@ -97,9 +97,11 @@ final class CannotListen implements HostCause {
                 .find(
                         NOT_OURS,
                         ADDRESS,
-                        line -> "it is to listen at " + line.group(1) + ", and the host did not have that address",
+                        line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
                         _ -> cures.repair(
-                                "give the host that address back, or correct the listen URLs in " + cures.settings(),
+                                "correct the listen URLs in " + cures.settings()
+                                        + ". Or, if the host has lost that address and no other host has it, give it"
+                                        + " back",
                                 "ip address"))
                 .map(found -> own.isEmpty()
                         ? found

@@ -64,7 +64,8 @@ final class Descriptors implements Detector {
                 .shownBy(Clue.read(
                         member.seen().at(), Figures.count(open) + " of " + Figures.count(most) + " are open."))
                 .shownBy(Patient.last(member.logged(COMPLAINT)))
-                .meaning("From " + RESERVED + " below the limit, new clients hang. Those that are connected go on.")
+                .meaning("etcd keeps the last " + RESERVED
+                        + " for itself, so new clients hang before the limit is reached. Connected clients go on.")
                 .curedBy(new Cure.ByHand(
                         "On " + host + ", count the connections of each client, and restart one that leaks them.",
                         "ss -Htn state established '( sport = :"

@@ -48,6 +48,7 @@ public final class Detectors {
         return List.of(
                 new UnreachableHost(),
                 new FirstCause(ofDownMembers()),
+                new UnheardReady.WhileUp(),
                 new RunningBesideDisk(),
                 new RepairLeftovers(),
                 new AlmostFullDisk(),
@@ -77,6 +78,7 @@ public final class Detectors {
                 new ForeignData(),
                 new DamagedData(),
                 new TerminatedPod(),
+                new UnheardReady(),
                 new StartTimeout(),
                 new StoppedUnit());
     }
@@ -87,6 +89,7 @@ public final class Detectors {
                 new NeverStarted(),
                 new LeftoverEntry(),
                 new WrongPeerUrl(),
+                new PeerScheme(),
                 new ForgottenLearner(),
                 new EvenVoters());
     }

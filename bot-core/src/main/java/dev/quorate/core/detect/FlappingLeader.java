@@ -37,6 +37,8 @@ final class FlappingLeader implements Detector {
                 members.stream().anyMatch(member -> member.gained(Metric.LEADER_CHANGES) >= TOO_MANY_BETWEEN_SAMPLES);
         if (elections < (goesOn ? TOO_MANY_BETWEEN_SAMPLES : TOO_MANY)
                 || members.stream().noneMatch(Patient::answers)
+                // A member that has crashed explains past elections, and has a finding of its own.
+                || (!goesOn && members.stream().anyMatch(member -> member.unit().isPresent() && !member.runs()))
                 || members.stream().anyMatch(member -> SlowDisk.ails(member) || StarvedCpu.ails(member))
                 || !new SlowNetwork().in(seen).isEmpty()) {
             return List.of();

@@ -37,13 +37,18 @@ record HostCures(ExaminedHost host) {
 
     /// Returns a repair that overrides one setting of the unit with a drop-in.
     List<Cure> override(UnitFacts unit, String what, String setting) {
+        return repair(what, dropIn(unit, setting));
+    }
+
+    /// Returns the commands that write such a drop-in.
+    static String[] dropIn(UnitFacts unit, String setting) {
         var directory = "/etc/systemd/system/" + unit.name() + ".d";
         var file = "zz-" + setting.substring(0, setting.indexOf('=')).toLowerCase(Locale.ROOT) + ".conf";
-        return repair(
-                what,
-                "mkdir -p " + directory,
-                "printf '[Service]\\n" + setting + "\\n' > " + directory + "/" + file,
-                "systemctl daemon-reload");
+        return new String[] {
+            "mkdir -p " + directory,
+            "printf '[Service]\\n" + setting + "\\n' > " + directory + "/" + file,
+            "systemctl daemon-reload"
+        };
     }
 
     Cure start(String words) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 record LastStart(List<LogLine> lines) {
     private static final Duration JUST_BEGUN = Duration.ofSeconds(15);
-    private static final Pattern READY = Pattern.compile("ready to serve client requests");
+    static final Pattern READY = Pattern.compile("ready to serve client requests");
     private static final Pattern ENDED = Pattern.compile("[Mm]ain process exited|Failed with result");
 
     /// What marks a start, the most reliable first. A simple unit has no `Starting`, and a pod has no unit.

@@ -15,8 +15,9 @@ final class MissingFiles implements HostCause {
     private static final Pattern CLOSED = Pattern.compile("open " + StartErrors.PATH + ": permission denied");
     private static final Pattern ABSENT = Pattern.compile("open " + StartErrors.PATH + ": no such file or directory");
     private static final Pattern NO_SETTINGS = Pattern.compile("Failed to load environment files");
-    private static final Pattern NO_PAIR =
-            Pattern.compile("tls: (failed to (find any PEM data|parse private key)|private key does not match)");
+    private static final Pattern NO_PAIR = Pattern.compile(
+            "tls: (failed to (find any PEM data( in \\w+ input)?|parse private key)|private key( type)? does not"
+                    + " match)");
     private static final Pattern NO_USER = Pattern.compile("status=217/USER");
     private static final Pattern NO_PROGRAM =
             Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartErrors.PATH + ":");
@@ -78,6 +79,7 @@ final class MissingFiles implements HostCause {
     private static Optional<Finding> files(ExaminedHost host) {
         var errors = new StartErrors(host);
         var cures = new HostCures(host);
+        var pairs = KeyPairs.of(host);
         return errors.find(
                         CLOSED,
                         DENIED,
@@ -104,8 +106,13 @@ final class MissingFiles implements HostCause {
                 .or(() -> errors.find(
                         NO_PAIR,
                         PAIR,
-                        _ -> "its certificate and its key do not belong together, or one of them is empty",
-                        _ -> cures.repair("put the right pair where " + cures.settings() + " expects it")));
+                        line -> pairs.fault(line.group(0)),
+                        _ -> cures.repair(
+                                pairs.all().isEmpty()
+                                        ? "put the right pair where " + cures.settings() + " expects it"
+                                        : "put the right pair in place. A certificate and its key must print the same"
+                                                + " public key",
+                                pairs.comparison())));
     }
 
     /// The owner is right, or [WrongOwner] would have said so.

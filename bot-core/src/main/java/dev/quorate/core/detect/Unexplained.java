@@ -13,6 +13,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -84,7 +85,13 @@ record Unexplained(ClusterState seen, List<Finding> found) {
         }
         var log = seen.exam().log(host);
         var errors = log.stream().filter(LogLine::isTrouble).toList();
-        var quoted = errors.isEmpty() ? log : errors;
+        // One error that repeats many times a second must not hide the others.
+        var known = new HashSet<String>();
+        var quoted = (errors.isEmpty() ? log : errors)
+                .reversed().stream()
+                        .filter(line -> known.add(line.gist()))
+                        .toList()
+                        .reversed();
         var unit = seen.unit(host).orElseThrow();
         return finding.shownBy(quoted.stream()
                         .skip(Math.max(0, quoted.size() - LAST_ERRORS))

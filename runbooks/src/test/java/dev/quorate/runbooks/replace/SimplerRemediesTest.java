@@ -181,7 +181,7 @@ class SimplerRemediesTest {
                         "a flag and its variable",
                         "conflicting environment variable \"ETCD_NAME\" is shadowed by corresponding command-line flag"
                                 + " (either unset environment variable or disable flag)",
-                        "ETCD_NAME is set, and a flag says the same"),
+                        "ETCD_NAME is set both as a variable and as a flag"),
                 says("a flag of another version", "flag provided but not defined: -enable-v2", "-enable-v2"),
                 says(
                         "a port that is taken",

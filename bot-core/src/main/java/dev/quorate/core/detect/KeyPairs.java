@@ -1,0 +1,60 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The certificates and keys that a unit's settings name. etcd does not log which of them it could not load.
+record KeyPairs(List<Pair> all) {
+    record Pair(String certificate, String key) {}
+
+    static KeyPairs of(ExaminedHost host) {
+        return new KeyPairs(host.unit().stream()
+                .flatMap(unit -> Stream.of(pair(unit, "ETCD_PEER_", "peer"), pair(unit, "ETCD_", "client")))
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList());
+    }
+
+    private static Optional<Pair> pair(UnitFacts unit, String prefix, String side) {
+        return file(unit, prefix + "CERT_FILE", side + "-transport-security.cert-file")
+                .flatMap(certificate -> file(unit, prefix + "KEY_FILE", side + "-transport-security.key-file")
+                        .map(key -> new Pair(certificate, key)));
+    }
+
+    private static Optional<String> file(UnitFacts unit, String variable, String key) {
+        return unit.configFile()
+                .map(file -> Optional.ofNullable(file.settings().get(key))
+                        .flatMap(path -> unit.container()
+                                .map(inside -> inside.onHost(path))
+                                .orElse(Optional.of(path))))
+                .orElseGet(() -> unit.onHost(variable))
+                .filter(path -> path.matches(StartErrors.PATH));
+    }
+
+    /// Returns a clause that says what etcd's error means, with the files that it can be about.
+    String fault(String error) {
+        if (error.contains("does not match")) {
+            return all.size() == 1
+                    ? all.getFirst().certificate() + " and " + all.getFirst().key() + " do not belong together"
+                    : "a certificate and its key do not belong together";
+        }
+        var isKey = !error.contains("certificate input");
+        var files = all.stream()
+                .map(pair -> isKey ? pair.key() : pair.certificate())
+                .distinct()
+                .toList();
+        return (isKey ? "its key" : "its certificate") + (files.isEmpty() ? "" : " " + String.join(" or ", files))
+                + " is empty or not valid";
+    }
+
+    /// Returns commands that print the public key of each file, and no secret.
+    String[] comparison() {
+        return all.stream()
+                .flatMap(pair -> Stream.of(
+                        "openssl x509 -noout -pubkey -in " + pair.certificate(),
+                        "openssl pkey -pubout -in " + pair.key()))
+                .toArray(String[]::new);
+    }
+}

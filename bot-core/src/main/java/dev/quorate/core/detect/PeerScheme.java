@@ -1,0 +1,164 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// TLS was switched on or off in a member's settings, and the others still call it as the member list says. That list
+/// cannot be changed without a quorum, so the settings have to go back first.
+final class PeerScheme implements Detector {
+    private static final Code DIFFERS = new Code(
+            "peer-scheme-differs",
+            Layer.CLUSTER,
+            Severity.WARNING,
+            "`tls: first record does not look like a TLS handshake` between members.",
+            "TLS was switched on or off in the settings, and not in the member list.",
+            "Listen as the member list says. Then switch one member at a time.");
+
+    private static final String NO_HANDSHAKE = "first record does not look like a TLS handshake";
+
+    /// A member that listens at `own`, and is called with the other scheme.
+    private record Mismatch(Patient member, List<Url> own, Clue clue) {
+        String called() {
+            return own.getFirst().scheme().equals("https") ? "http" : "https";
+        }
+    }
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DIFFERS);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var misaddressed = new WrongPeerUrl().in(seen);
+        var all = Patient.all(seen).stream()
+                .filter(member -> misaddressed.stream().noneMatch(found -> found.isOn(member.host())))
+                .flatMap(member -> mismatch(member).stream())
+                .toList();
+        return all.stream().map(one -> finding(one, all)).toList();
+    }
+
+    private static Optional<Mismatch> mismatch(Patient member) {
+        var own = member.unit()
+                .filter(_ -> member.runs())
+                .map(unit -> UnitUrls.of(unit, "ETCD_LISTEN_PEER_URLS"))
+                .orElse(List.of());
+        if (own.stream().map(Url::scheme).distinct().count() != 1) {
+            return Optional.empty();
+        }
+        var scheme = own.getFirst().scheme();
+        var listed = listed(member);
+        var clue = listed.isEmpty()
+                ? logged(member, scheme)
+                : Optional.of(listed)
+                        .filter(urls ->
+                                urls.stream().noneMatch(url -> url.scheme().equals(scheme)))
+                        .map(urls -> Clue.read(member.seen().at(), "The member list has " + Figures.list(urls) + "."));
+        return clue.map(found -> new Mismatch(member, own, found));
+    }
+
+    /// Its peer URLs in the member list; none if no member tells that list.
+    private static List<Url> listed(Patient member) {
+        var members = member.seen().health() instanceof ClusterHealth.Clear clear
+                ? clear.members().stream()
+                : member.seen().answered().stream()
+                        .flatMap(view -> view.reading() instanceof EndpointView.NotCurrent(_, var list)
+                                ? list.stream()
+                                : Stream.<Member>empty());
+        var id = id(member);
+        return members.filter(entry -> id.equals(Optional.of(entry.id())))
+                .flatMap(entry -> entry.peerUrls().stream())
+                .distinct()
+                .toList();
+    }
+
+    /// Members that have found no quorum since their start answer nobody, so only their logs tell.
+    private static Optional<Clue> logged(Patient member, String scheme) {
+        if (!(member.seen().health() instanceof ClusterHealth.NoQuorum)) {
+            return Optional.empty();
+        }
+        return member.others().stream()
+                .flatMap(caller -> scheme.equals("https")
+                        ? plainCalls(caller, member).stream()
+                        : failedCalls(caller, member, NO_HANDSHAKE + "|HTTP response to HTTPS client").stream())
+                .findFirst();
+    }
+
+    /// Older versions do not log at which port they were called. There the caller must have failed too, or it may be
+    /// a client on that host.
+    private static List<Clue> plainCalls(Patient caller, Patient member) {
+        var failed = !failedCalls(caller, member, "EOF|malformed HTTP response|connection reset")
+                .isEmpty();
+        return Patient.last(member.logged(Pattern.compile("rejected connection"
+                + (failed ? "(?! on client)" : " on peer") + ".*[\"\\[]"
+                + Pattern.quote(caller.host().value())
+                + "\\]?:\\d.*" + NO_HANDSHAKE)));
+    }
+
+    private static List<Clue> failedCalls(Patient caller, Patient member, String errors) {
+        return id(member)
+                .map(id -> Patient.last(caller.logged(Pattern.compile(
+                        "(?:remote-peer-id\":\"|for peer |failed to dial )" + id.hex() + ".*(?:" + errors + ")"))))
+                .orElse(List.of());
+    }
+
+    private static Optional<MemberId> id(Patient member) {
+        return member.id()
+                .or(() -> member.seen()
+                        .facts(member.host())
+                        .flatMap(HostView.Facts::data)
+                        .flatMap(HostView.DataDirectory::wal)
+                        .map(HostView.WalIdentity::member));
+    }
+
+    private static Finding finding(Mismatch one, List<Mismatch> all) {
+        var member = one.member();
+        var host = member.host();
+        var urls = one.own().stream()
+                .map(url -> new Url(one.called(), url.host(), url.port()).toString())
+                .collect(Collectors.joining(","));
+        var alike = all.stream()
+                .filter(other ->
+                        !other.member().host().equals(host) && other.called().equals(one.called()))
+                .map(other -> other.member().host())
+                .toList();
+        var unit = member.unit().orElseThrow();
+        return DIFFERS.on(
+                        host,
+                        host + " listens for its peers with "
+                                + one.own().getFirst().scheme() + ", but they call it with " + one.called() + ".")
+                .shownBy(one.clue())
+                .meaning("Members call each other as the member list says, whatever their settings say."
+                        + " The data needs no recovery.")
+                .curedBy(new Cure.ByHand(
+                        "On " + host + ", set " + member.setting("listen-peer-urls") + " to " + urls + "."
+                                + (one.called().equals("http")
+                                        ? " That traffic is not encrypted."
+                                        : " That needs its peer certificate and key in the settings.")
+                                + (alike.isEmpty() ? "" : " Change the scheme on " + Figures.list(alike) + " too.")
+                                + (unit.isPod() ? " kubelet then restarts etcd." : " Then restart etcd."),
+                        unit.isPod()
+                                ? List.of()
+                                : List.of("systemctl daemon-reload", "systemctl restart --no-block " + unit.name())))
+                .curedBy(new Cure.ByHand("To switch later, take one member at a time while all are healthy. Change its"
+                        + " listen and advertise peer URLs, restart it, and ask `fix peer url of " + host + "`."));
+    }
+}

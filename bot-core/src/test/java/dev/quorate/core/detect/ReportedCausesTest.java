@@ -1,0 +1,213 @@
+package dev.quorate.core.detect;
+
+import static dev.quorate.core.detect.BrokenHost.EXITED;
+import static dev.quorate.core.detect.BrokenHost.STARTING;
+import static dev.quorate.core.detect.BrokenHost.commands;
+import static dev.quorate.core.detect.BrokenHost.evidence;
+import static dev.quorate.core.detect.BrokenHost.fatal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.LogLine;
+import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.finding.Finding;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Incidents from public reports, with the lines that etcd and systemd log for them.
+final class ReportedCausesTest {
+    private static final String READY = """
+        {"level":"info","caller":"embed/serve.go:104","msg":"ready to serve client requests"}\
+        """;
+    private static final String TIMED_OUT = "etcd2.service: start operation timed out. Terminating.";
+    private static final String FAILED = "etcd2.service: Failed with result 'timeout'.";
+    private static final String PLAIN_CALL = """
+        {"level":"warn","caller":"embed/config_logging.go:170","msg":"rejected connection on peer endpoint",\
+        "remote-addr":"10.0.1.2:39208","server-name":"","error":"tls: first record does not look like a TLS handshake"}\
+        """;
+
+    @Test
+    void a_start_that_times_out_after_etcd_was_ready_needs_no_more_time() {
+        var host = timedOutAfterReady(80);
+        assertThat(commands(host.finding("ready-not-heard"))).anyMatch(line -> line.contains("Type=simple"));
+
+        host.where(one -> one.arguments = List.of("/bin/sh", "-c", "/usr/bin/etcd --config-file /etc/etcd.conf.yml"));
+        assertThat(commands(host.logs(STARTING).finding("ready-not-heard")))
+                .anyMatch(line -> line.contains("NotifyAccess=all"))
+                .noneMatch(line -> line.contains("infinity"));
+    }
+
+    @Test
+    void a_start_that_was_too_slow_still_needs_more_time() {
+        var _ = timedOutAfterReady(6).finding("start-timeout");
+        var _ = timedOutAfterReady(80).logs(STARTING, TIMED_OUT, FAILED).finding("start-timeout");
+        var _ = BrokenHost.ofThree()
+                .logs(Source.ETCD, Duration.ofHours(1), READY, "Started etcd2.service - etcd.")
+                .logs(STARTING, TIMED_OUT, FAILED)
+                .ended("activating", "timeout")
+                .finding("start-timeout");
+    }
+
+    @Test
+    void a_member_that_serves_while_systemd_still_waits_is_warned_of() {
+        var scene = Scene.of(3)
+                .host(
+                        2,
+                        host -> host.symptoms =
+                                new Symptoms(List.of(), new TreeSet<>(), "", 90, new TreeSet<>(), List.of()));
+        assertThat(found(scene, Map.of(2, READY))).isEmpty();
+
+        scene.host(2, host -> host.subState = "start");
+        assertThat(found(scene, Map.of(2, READY)))
+                .extracting(one -> one.code().id())
+                .containsExactly("unit-stays-activating");
+    }
+
+    @Test
+    void tls_that_the_member_list_lacks_is_taken_back_and_nothing_is_recovered() {
+        var scene = listening("https");
+        var list = scene.clear().members();
+        scene.reading(1, new EndpointView.NotCurrent("no leader", list))
+                .silent(2)
+                .silent(3);
+
+        var found = found(scene, Map.of());
+
+        assertThat(found)
+                .extracting(one -> one.code().id())
+                .containsExactly("peer-scheme-differs", "peer-scheme-differs", "peer-scheme-differs", "no-quorum");
+        assertThat(found.getFirst().cures().getFirst().words())
+                .contains("to http://0.0.0.0:2380.", "10.0.1.2 and 10.0.1.3");
+        assertThat(found).flatMap(Finding::commands).isEmpty();
+    }
+
+    @Test
+    void where_no_member_answers_the_logs_tell_the_scheme() {
+        assertThat(schemes("https", Map.of(1, PLAIN_CALL)))
+                .containsExactly("10.0.1.1 listens for its peers with https, but they call it with http.");
+        assertThat(schemes("http", Map.of(2, probe("tls: first record does not look like a TLS handshake"))))
+                .containsExactly("10.0.1.1 listens for its peers with http, but they call it with https.");
+    }
+
+    @Test
+    void a_client_without_tls_is_not_taken_for_a_member() {
+        var anyPort = "rejected connection from \"10.0.1.2:53244\" (error \"tls: first record does not look like a TLS"
+                + " handshake\", ServerName \"\")";
+
+        assertThat(schemes("https", Map.of(1, PLAIN_CALL.replace("on peer", "on client"), 2, probe("EOF"))))
+                .isEmpty();
+        assertThat(schemes("https", Map.of(1, PLAIN_CALL.replace("10.0.1.2", "10.0.1.22"))))
+                .isEmpty();
+        assertThat(schemes("https", Map.of(1, anyPort))).isEmpty();
+        assertThat(schemes("https", Map.of(1, anyPort, 2, probe("EOF")))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', textBlock = """
+        failed to find any PEM data in key input ~ its key /pki/peer.key is empty
+        failed to parse private key ~ its key /pki/peer.key is empty or not valid
+        failed to find any PEM data in certificate input ~ its certificate /pki/peer.pem is empty
+        private key does not match public key ~ /pki/peer.pem and /pki/peer.key do not belong together
+        """)
+    void a_key_or_certificate_that_does_not_load_is_named(String error, String summary) {
+        var finding = BrokenHost.failingWith(fatal("discovery failed", "tls: " + error))
+                .where(host -> host.environment.putAll(
+                        Map.of("ETCD_PEER_CERT_FILE", "/pki/peer.pem", "ETCD_PEER_KEY_FILE", "/pki/peer.key")))
+                .finding("key-mismatch");
+
+        assertThat(finding.summary()).contains(summary);
+        assertThat(commands(finding)).contains("openssl pkey -pubout -in /pki/peer.key");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--data-dir=/srv/etcd, take out the variable ETCD_DATA_DIR",
+        "--data-dir=${ETCD_DATA_DIR}/one, keep the value of --data-dir",
+        "--data-dir=${ETCD_DATA_DIR}, take out the flag --data-dir"
+    })
+    void of_a_setting_that_is_given_twice_the_value_of_the_flag_stays(String flag, String cure) {
+        var finding = BrokenHost.failingWith(
+                        "conflicting environment variable \"ETCD_DATA_DIR\" is shadowed by corresponding command-line"
+                                + " flag")
+                .where(host -> host.arguments = List.of("/usr/bin/etcd", flag))
+                .finding("setting-given-twice");
+
+        assertThat(finding.cures().getFirst().words()).contains(cure);
+    }
+
+    @Test
+    void a_name_in_a_listen_url_is_explained() {
+        assertThat(BrokenHost.failingWith(
+                                fatal("failed to verify flags", "expected IP in URL for binding (https://node3:2379)"))
+                        .finding("bad-setting")
+                        .summary())
+                .contains("needs an IP address");
+    }
+
+    @Test
+    void elections_are_no_second_fault_beside_a_member_that_crashes() {
+        var host = BrokenHost.ofThree();
+        for (var term = 3; term < 8; term++) {
+            host.logs("raft.node: 8d2df92972e0b48d elected leader cdda7e363b3bd429 at term " + term);
+        }
+        host.logs(STARTING, fatal("discovery failed", "walpb: crc mismatch"), EXITED);
+
+        assertThat(new FlappingLeader().in(host.seen())).isEmpty();
+    }
+
+    @Test
+    void an_error_that_repeats_is_quoted_once() {
+        var host = BrokenHost.ofThree().logs("error one", "error two", "error two", "error two", "error two");
+
+        assertThat(evidence(Findings.in(host.seen()).getFirst())).endsWith("error one", "error two");
+    }
+
+    private static BrokenHost timedOutAfterReady(int secondsAgo) {
+        return BrokenHost.ofThree()
+                .logs(Source.ETCD, Duration.ofSeconds(secondsAgo), STARTING, READY)
+                .logs(TIMED_OUT, FAILED)
+                .ended("activating", "timeout");
+    }
+
+    private static String probe(String error) {
+        return """
+            {"level":"warn","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status",\
+            "round-tripper-name":"ROUND_TRIPPER_RAFT_MESSAGE","remote-peer-id":"%s","rtt":"0s","error":"%s"}\
+            """.formatted(Scene.id(1).hex(), error);
+    }
+
+    private static Scene listening(String scheme) {
+        var scene = Scene.of(3);
+        for (var number = 1; number <= 3; number++) {
+            scene.host(number, host -> host.environment.put("ETCD_LISTEN_PEER_URLS", scheme + "://0.0.0.0:2380"));
+        }
+        return scene;
+    }
+
+    private static List<String> schemes(String scheme, Map<Integer, String> logs) {
+        return found(listening(scheme).silent(1).silent(2).silent(3), logs).stream()
+                .filter(one -> one.code().id().equals("peer-scheme-differs"))
+                .map(Finding::summary)
+                .toList();
+    }
+
+    private static List<Finding> found(Scene scene, Map<Integer, String> logs) {
+        var exams = new HashMap<Address, HostExam>();
+        logs.forEach((number, line) ->
+                exams.put(Scene.address(number), new HostExam(List.of(new LogLine(Scene.AT.minusSeconds(20), line)))));
+        return Findings.in(scene.state().with(new Examination(exams, Map.of()))).stream()
+                .filter(Finding::matters)
+                .toList();
+    }
+}
