@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Decides whether a change may happen now. Our arithmetic is stricter than etcd's, which lets a healthy voter leave
@@ -46,7 +47,7 @@ public final class Guard {
     /// A change refused. `why` and `instead` are whole sentences.
     public record Objection(Reason reason, String why, String instead) {
         public Objection(Reason reason, String why) {
-            this(reason, why, "Ask `health`, and fix that first. Then ask again.");
+            this(reason, why, "Ask `diagnose` what is wrong, and repair that. Then ask again.");
         }
 
         /// For runbooks that name a reason by its code. New ones name the reason.
@@ -75,7 +76,7 @@ public final class Guard {
             case Change.Free _ -> Optional.empty();
             case Change.Guarded guarded ->
                 unseenMajority(now)
-                        .or(() -> quorum(guarded, Arithmetic.of(now)))
+                        .or(() -> quorum(guarded, now))
                         .or(() -> leader(guarded, now))
                         .or(() -> alarms(guarded, now))
                         .or(() -> membership(guarded, now, ours))
@@ -100,24 +101,40 @@ public final class Guard {
                         "Stop nothing. Check the way from my host to their client ports, then ask again."));
     }
 
-    private static Optional<Objection> quorum(Change.Guarded change, Arithmetic arithmetic) {
+    private static Optional<Objection> quorum(Change.Guarded change, ClusterHealth.Clear now) {
+        var arithmetic = Arithmetic.of(now);
         var before = arithmetic.quorum();
         var during = arithmetic.during(change);
 
         if (during.voters() == 0) {
-            return object(Reason.LOSES_QUORUM, "It would remove the last voter.");
+            return object(Reason.LOSES_QUORUM, "That would remove the last voter.");
         }
         if (!during.holds()) {
+            var left = "only " + during.healthy() + " of " + during.voters()
+                    + " voters would be healthy, and a quorum needs " + during.majority() + ".";
             return change instanceof Change.Stop && before.voters() <= 2
-                    ? object(Reason.OUTAGE, "It would cause an outage: " + during.words() + ".")
-                    : object(Reason.LOSES_QUORUM, "It would lose quorum: " + during.words() + ".");
+                    ? object(Reason.OUTAGE, "That would cause an outage: " + left)
+                    : Optional.of(forWantOfVotes(Reason.LOSES_QUORUM, "The cluster would lose quorum: " + left, now));
         }
         if (change instanceof Change.RemoveMember(var id) && spendsHealthyVote(id, arithmetic)) {
-            return object(
+            return Optional.of(forWantOfVotes(
                     Reason.SPENDS_VOTE,
-                    "It would remove a healthy voter while another one is down: " + before.words() + ".");
+                    "That would remove a healthy voter while another one is down: " + before.tally() + ".",
+                    now));
         }
         return Optional.empty();
+    }
+
+    private static Objection forWantOfVotes(Reason reason, String why, ClusterHealth.Clear now) {
+        return now.voters().stream()
+                .filter(voter -> !now.healthy(voter))
+                .findFirst()
+                .map(down -> new Objection(
+                        reason,
+                        why,
+                        "Bring " + down.where() + " back first, then ask again. To see why it is down, ask `diagnose "
+                                + down.where() + "`."))
+                .orElseGet(() -> new Objection(reason, why));
     }
 
     private static boolean spendsHealthyVote(MemberId id, Arithmetic arithmetic) {
@@ -226,7 +243,8 @@ public final class Guard {
                 .findFirst()
                 .map(member -> new Objection(
                         Reason.UNFINISHED,
-                        "There is a learner that this plan did not add: " + member.id() + " at " + member.where() + ".",
+                        "There is a learner that this plan did not add, at " + member.where()
+                                + ". I change one member at a time.",
                         takeOut(member)));
     }
 
@@ -273,9 +291,15 @@ public final class Guard {
         var versions = now.versions();
         var mixed = versions.stream().anyMatch(version -> !version.sameMinor(versions.getFirst()));
         return mixed && !takesNoVote(change, now)
-                ? object(
+                ? Optional.of(new Objection(
                         Reason.UPGRADE,
-                        "The members run different minor versions, " + versions + ": an upgrade is under way.")
+                        "The members run different minor versions, "
+                                + versions.stream()
+                                        .distinct()
+                                        .map(Version::toString)
+                                        .collect(Collectors.joining(" and "))
+                                + ": an upgrade is under way.",
+                        "Finish the upgrade or roll it back, then ask again. `health` shows each member's version."))
                 : Optional.empty();
     }
 

@@ -36,6 +36,12 @@ public record Quorum(int voters, int healthy) {
                 + (holds() ? ", can lose " + failureTolerance() : ", " + -failureTolerance() + " short");
     }
 
+    /// The count as a clause of a sentence: `2 of 3 voters are healthy`.
+    public String tally() {
+        return healthy + " of " + voters + (voters == 1 ? " voter" : " voters")
+                + (healthy == 1 || voters == 1 ? " is" : " are") + " healthy";
+    }
+
     @Override
     public String toString() {
         return voters + "/" + healthy + "/" + majority();

@@ -163,7 +163,8 @@ final class CertificateDates implements Detector {
                         owner.word() + " manages etcd's certificates. Rotate them on " + host + " as its manual says."))
                 .orElseGet(() -> new Cure.ByHand(
                         "Have the same CA sign a new certificate for the same names and usages, and put it and its key"
-                                + " in place on " + host + ". etcd needs no restart.",
+                                + " in place on " + host
+                                + ". etcd needs no restart. To see the old names and usages, in a root shell there:",
                         old.stream()
                                 .flatMap(used -> used.inspection().stream())
                                 .distinct()

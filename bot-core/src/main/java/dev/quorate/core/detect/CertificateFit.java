@@ -275,7 +275,8 @@ final class CertificateFit implements Detector {
                 .orElse("");
         return new Cure.ByHand(
                 "Have the cluster's CA sign a certificate " + how + ", and put it and its key in place on "
-                        + member.host() + ". etcd needs no restart." + kubeadm,
+                        + member.host() + ". etcd needs no restart." + kubeadm
+                        + " To see the present certificate, in a root shell there:",
                 used.inspection());
     }
 

@@ -20,19 +20,20 @@ record HostCures(ExaminedHost host) {
     /// the repair is made, so it is stopped first unless that start is known to be harmless.
     List<Cure> repair(String what, String... lines) {
         var stop = host.unit().filter(unit -> !unit.stopped() && !mayStartByItself());
-        var first = stop.isPresent() ? "stop etcd, so that it does not start before its data is checked. Then " : "";
+        var first = stop.isPresent() ? "stop etcd, so that it cannot start before I have checked its data. Then " : "";
         return Stream.concat(
                         Stream.of(new Cure.ByHand(
                                 "On " + host.address() + ", " + first + what + ".",
                                 Stream.concat(stop.map(UnitFacts::stopCommand).stream(), Stream.of(lines))
                                         .toList())),
-                        startAfterwards().stream())
+                        startAfterwards(stop.isPresent()).stream())
                 .toList();
     }
 
     /// Returns a repair of etcd's settings.
     List<Cure> edit(String what) {
-        return repair(what + " in " + settings(), reload());
+        return repair(
+                what + " in " + settings() + (reload().length == 0 ? "" : ", and only then reload systemd"), reload());
     }
 
     /// Returns a repair that overrides one setting of the unit with a drop-in.
@@ -80,10 +81,13 @@ record HostCures(ExaminedHost host) {
                 .collect(Collectors.joining(" or "));
     }
 
-    private Optional<Cure> startAfterwards() {
+    private Optional<Cure> startAfterwards(boolean stoppedByHand) {
         return host.unit()
                 .filter(_ -> host.isMember() && host.hasLog())
-                .map(_ -> start("Then start etcd, if it does not come back by itself."));
+                .map(_ -> start(
+                        stoppedByHand
+                                ? "When that is done, let me check the data and start etcd."
+                                : "Then start etcd, if it does not come back by itself."));
     }
 
     /// An empty member would vote under its old id, and one that is ahead of the quorum would lose its data.

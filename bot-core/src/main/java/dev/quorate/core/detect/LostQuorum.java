@@ -108,7 +108,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
     }
 
     private Finding waiting() {
-        var finding = WAITING.inCluster("No member can read from a quorum.").shownBy(copies());
+        var finding = WAITING.inCluster("The cluster has no quorum.").shownBy(copies());
         if (found.stream().anyMatch(Finding::matters)) {
             return finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
         }

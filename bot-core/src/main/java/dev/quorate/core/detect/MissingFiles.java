@@ -137,7 +137,7 @@ final class MissingFiles implements HostCause {
         return errors.find(
                         NO_USER,
                         PROGRAM,
-                        _ -> "it is to run as " + host.user() + ", and the host has no such user",
+                        _ -> "its unit runs it as the user " + host.user() + ", and the host has no such user",
                         _ -> cures.edit("create that user, or correct User="))
                 .or(() -> errors.find(
                         NO_PROGRAM,

@@ -73,15 +73,15 @@ final class OwnRun implements Detector {
             case STOPPED ->
                 Optional.of(standing(run, plan + " was stopped")
                         .curedBy(
-                                new Cure.Command("To finish it:", "resume " + run.plan()),
-                                abort(run, "To undo it instead:")));
+                                new Cure.Command("Let the plan finish.", "resume " + run.plan()),
+                                abort(run, "Or undo the plan.")));
             case HALTED ->
                 Optional.of(standing(run, plan + " has halted")
                         .curedBy(
-                                new Cure.Command("To try that step again:", "retry " + run.plan()),
-                                abort(run, "To undo the plan instead:")));
+                                new Cure.Command("Try that step again.", "retry " + run.plan()),
+                                abort(run, "Or undo the plan.")));
             case STUCK ->
-                Optional.of(standing(run, plan + " has halted").curedBy(abort(run, "It cannot go on. To end it:")));
+                Optional.of(standing(run, plan + " has halted").curedBy(abort(run, "The plan cannot go on. End it.")));
         };
     }
 

@@ -186,15 +186,18 @@ final class Quota implements Detector {
 
     private static Cure compacting(FreeingSpace space) {
         return new Cure.ByHand(
-                "Free space on " + space.place() + " as root, one line after the other. The first line forgets old"
-                        + " revisions, so a client that watches from one of them has to start over. " + pause(space),
+                "Free space: compact, then defragment. Compaction forgets old revisions, so a client that watches from"
+                        + " one of them has to start over. "
+                        + pause(space) + where(space),
                 space.commands());
     }
 
     private static Cure defragmenting(FreeingSpace space) {
-        return new Cure.ByHand(
-                "Defragment from " + space.place() + " as root, one line after the other. " + pause(space),
-                space.defragmenting());
+        return new Cure.ByHand("Defragment the members. " + pause(space) + where(space), space.defragmenting());
+    }
+
+    private static String where(FreeingSpace space) {
+        return " Run these on " + space.place() + " as root, one line after the other:";
     }
 
     private static String pause(FreeingSpace space) {

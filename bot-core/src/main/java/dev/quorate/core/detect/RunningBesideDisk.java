@@ -58,19 +58,19 @@ final class RunningBesideDisk implements Detector {
     }
 
     private static Finding majority(BesideDisk beside, ClusterState seen) {
-        return MOST.inCluster("The majority runs without its disks: on " + beside.addresses()
-                        + " nothing is mounted where the data belongs.")
+        return MOST.inCluster("The majority runs without its disks: etcd's data disk is not mounted on "
+                        + beside.addresses() + ".")
                 .shownBy(beside.hosts().stream()
                         .map(host -> Clue.read(seen.at(), host.address() + ": " + UnmountedDisk.fact(mount(host))))
                         .toList())
                 .meaning("These members may have begun empty. The cluster's real data may lie on the disks.")
                 .curedBy(
-                        new Cure.ByHand(
-                                "Mount one such disk read-only at another place, and look for member/snap/db on it."),
+                        new Cure.ByHand("On " + beside.hosts().getFirst().address()
+                                + ", mount that disk read-only at another place, and look for member/snap/db on it."),
                         new Cure.ByHand(
                                 "If the data is there, stop etcd on every host, mount the disks and start etcd again."
-                                        + " What was written since the boot then stays in the directories below the"
-                                        + " disks."),
+                                        + " The cluster then lacks what was written since the boot: that stays hidden"
+                                        + " under the mounts."),
                         new Cure.ByHand("If it is not there, take the disks out of "
                                 + mount(beside.hosts().getFirst()).source() + "."));
     }

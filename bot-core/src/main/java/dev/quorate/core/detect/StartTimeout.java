@@ -49,7 +49,8 @@ final class StartTimeout implements HostCause {
                                 "systemd ends etcd on " + host.address() + " when it has not come up after " + seconds
                                         + " s (TimeoutStartSec).")
                         .shownBy(ends.clues(TIMED_OUT))
-                        .meaning("Its data is there. A new member would have to load as much in the same time.")
+                        .meaning("Its data is there. A replacement would not help: a new member has to load as much in"
+                                + " the same time.")
                         .curedBy(new HostCures(host)
                                 .override(unit, "let systemd wait for etcd", "TimeoutStartSec=infinity")));
     }

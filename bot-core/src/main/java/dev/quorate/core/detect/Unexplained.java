@@ -97,9 +97,9 @@ record Unexplained(ClusterState seen, List<Finding> found) {
                         .skip(Math.max(0, quoted.size() - LAST_ERRORS))
                         .map(Clue::logged)
                         .toList())
-                .meaning(unit.name() + " is " + unit.activeState() + " (" + unit.subState()
-                        + "). Do not replace it without a cause: a new member may fail in the same way.")
-                .curedBy(new Cure.Command("Read more of its log:", "logs " + host));
+                .meaning("On " + host + ", " + unit.name() + " is " + unit.activeState() + " (" + unit.subState()
+                        + "). Do not replace the member without a cause: a new member may fail in the same way.")
+                .curedBy(new Cure.Command("Read the log of " + host + ".", "logs " + host));
     }
 
     /// What the kind of silence says by itself.
@@ -122,7 +122,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
     }
 
     private Finding unclear(List<String> reasons) {
-        return UNCLEAR.inCluster("I cannot judge the cluster, and I do not know why. " + String.join(" ", reasons))
+        return UNCLEAR.inCluster("I cannot judge the cluster. " + String.join(" ", reasons))
                 .curedBy(new Cure.ByHand(
                         "Check that all endpoints in my configuration belong to this cluster, and that my"
                                 + " login works at each."));

@@ -31,8 +31,8 @@ final class UnmountedDisk implements HostCause {
                 .map(mount -> CODE.on(
                                 host.address(), "The disk for etcd's data is not mounted on " + host.address() + ".")
                         .shownBy(host.read(fact(mount)))
-                        .meaning("Its data is probably still on that disk. After a replacement, the next mount would"
-                                + " bring the removed member's data back.")
+                        .meaning("Its data is probably still on that disk. Do not rebuild the member without it: the"
+                                + " next mount would bring the old data back.")
                         .curedBy(cures(host, mount)));
     }
 
@@ -45,8 +45,9 @@ final class UnmountedDisk implements HostCause {
         if (!mount.present()) {
             return List.of(new Cure.ByHand(
                     "The device " + mount.device() + " is missing. Attach it to " + host.address()
-                            + " and ask again. If it is lost for good, put its successor into " + mount.source()
-                            + ", or take " + mount.directory() + " out of there.",
+                            + " and ask again. If it is lost for good, put a new disk into " + mount.source()
+                            + ", or remove " + mount.directory() + " from " + mount.source()
+                            + ". To list the disks, in a shell on " + host.address() + ":",
                     "lsblk --fs"));
         }
         return host.isMember() && host.unit().isPresent()

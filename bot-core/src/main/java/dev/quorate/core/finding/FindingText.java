@@ -3,6 +3,7 @@ package dev.quorate.core.finding;
 import dev.quorate.core.cluster.Utc;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 /// Puts findings into words, in the same way wherever they are shown.
 
@@ -38,10 +39,40 @@ public final class FindingText {
     public static List<Report.Row> cures(Finding finding) {
         var rows = new ArrayList<Report.Row>();
         for (var cure : finding.cures()) {
-            rows.add(Report.Row.text(cure.words()));
+            rows.add(Report.Row.text(introduction(cure)));
             cure.lines().forEach(line -> rows.add(Report.Row.command(line)));
         }
         return rows;
+    }
+
+    /// Ends with where the lines are typed, because a command of the chat looks like one of a shell.
+    private static String introduction(Cure cure) {
+        var words = cure.words();
+        var leadsOn = words.endsWith(":");
+        return switch (cure) {
+            case Cure.Command _ -> (leadsOn ? words.substring(0, words.length() - 1) + "." : words) + " Ask me:";
+            case Cure.ByHand _ -> leadsOn || cure.lines().isEmpty() ? words : words + " In a root shell:";
+        };
+    }
+
+    /// Names the other hosts that need the cure of this finding, since only one cure is shown. A cure for data is
+    /// never repeated: it may make one host's data the cluster's.
+    public static Optional<String> alsoNeededOn(Finding finding, List<Finding> all) {
+        if (!(finding.subject() instanceof Subject.Host(var first))
+                || finding.cures().isEmpty()
+                || (finding.layer() != Layer.HOST && finding.layer() != Layer.PROCESS)) {
+            return Optional.empty();
+        }
+        var others = all.stream()
+                .filter(other -> other.matters() && other.code().equals(finding.code()))
+                .filter(other -> !other.isOn(first) && !other.cures().isEmpty())
+                .map(other -> other.subject().word())
+                .distinct()
+                .toList();
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Begin with " + first + ". Afterwards, do the same for " + String.join(" and ", others) + ".");
     }
 
     /// The cures as one text, with each command in backticks on a line of its own.

@@ -52,15 +52,15 @@ public record Target(String word) {
                 "I planned nothing for `" + word + "`.",
                 "No member has that address, host name, name or hex id"
                         + (looksIncomplete() ? "; it looks like half an address" : "") + ". The members are "
-                        + list(health.members()) + ".",
-                "Ask `members` and use one of these, in full.");
+                        + health.members().stream().map(Member::where).collect(Collectors.joining(", ")) + ".",
+                "Ask again with one of these addresses, in full. `members` shows their names and ids.");
     }
 
     private Refusal several(List<Member> fits) {
         return new Refusal(
                 "I planned nothing for `" + word + "`.",
-                "It names more than one member: " + list(fits) + ".",
-                "Use the hex id of the one you mean.");
+                "That word names more than one member: " + list(fits) + ".",
+                "Ask again with the hex id of the one you mean.");
     }
 
     private boolean looksIncomplete() {

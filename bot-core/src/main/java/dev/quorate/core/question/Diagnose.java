@@ -125,7 +125,8 @@ public record Diagnose() implements Question {
             rows.add(Report.Row.GAP);
             if (findings.stream().filter(Finding::matters).count() > 1
                     && first.subject() instanceof Subject.Host(var host)) {
-                rows.add(Report.Row.text("Begin with " + host + "."));
+                rows.add(Report.Row.text(
+                        FindingText.alsoNeededOn(first, findings).orElse("Begin with " + host + ".")));
             }
             rows.addAll(FindingText.cures(first));
         });

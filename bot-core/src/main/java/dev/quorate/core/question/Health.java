@@ -47,7 +47,7 @@ public record Health() implements Question {
                 .findFirst();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
         for (var finding : findings.stream().limit(MOST_FINDINGS).toList()) {
-            rows.addAll(first.filter(finding::equals).isPresent() ? FindingText.whole(finding) : briefly(finding));
+            rows.addAll(first.filter(finding::equals).isPresent() ? withCure(finding, findings) : briefly(finding));
         }
         if (findings.size() > MOST_FINDINGS) {
             rows.add(Report.Row.text("`diagnose` has " + (findings.size() - MOST_FINDINGS) + " more."));
@@ -65,6 +65,13 @@ public record Health() implements Question {
                 .judging(Findings.areHealthy(seen, findings))
                 .about(findings)
                 .offering(buttons.toList());
+    }
+
+    private static List<Report.Row> withCure(Finding finding, List<Finding> all) {
+        var rows = new ArrayList<>(FindingText.cause(finding));
+        FindingText.alsoNeededOn(finding, all).map(Report.Row::text).ifPresent(rows::add);
+        rows.addAll(FindingText.cures(finding));
+        return rows;
     }
 
     /// What concerns the whole cluster keeps its evidence, such as how far each copy of the data goes.

@@ -249,7 +249,9 @@ class GuardTest {
     void an_objection_is_a_whole_sentence_with_its_figures() {
         assertThat(Guard.objection(new Change.RemoveMember(Scene.id(2)), health(3, 2, "3.4.23"), NEW))
                 .isEqualTo(Optional.of(new Guard.Objection(
-                        Guard.Reason.LOSES_QUORUM, "It would lose quorum: 2 voters, 1 healthy, quorum 2, 1 short.")));
+                        Guard.Reason.LOSES_QUORUM,
+                        "The cluster would lose quorum: only 1 of 2 voters would be healthy, and a quorum needs 2.",
+                        "Bring 10.0.1.3 back first, then ask again. To see why it is down, ask `diagnose 10.0.1.3`.")));
     }
 
     private static String instead(Change change, Scene scene) {
@@ -267,7 +269,7 @@ class GuardTest {
                 .contains("etcdctl alarm disarm");
         assertThat(instead(add, Scene.of(3).alarm(Scene.id(1), Alarm.Kind.CORRUPT)))
                 .startsWith("I see no majority with the same data");
-        assertThat(instead(removal, Scene.of(3).silent(2))).startsWith("Ask `health`, and fix that first");
+        assertThat(instead(removal, Scene.of(3).silent(2))).startsWith("Bring 10.0.1.2 back first");
     }
 
     @Test

@@ -58,7 +58,7 @@ class TargetTest {
                                         "more than one member",
                                         "10.0.1.2 (fe2f75dd51fa5ff)",
                                         "10.0.1.3",
-                                        "Use the hex id"));
+                                        "Ask again with the hex id"));
     }
 
     @Test

@@ -49,7 +49,7 @@ final class RefusalsLabTest {
             refuses(bot, "replce membr 10.0.1.2", "replace member");
             refuses(bot, "replace member 10.0.1.9 because it is down", "10.0.1.9");
             refuses(bot, "replace member 10.0.1 because it is down", "10.0.1");
-            refuses(bot, ASK, "It answers and votes");
+            refuses(bot, ASK, "answers and votes");
             refuses(bot, "approve 12345678", "12345678");
         }
     }
@@ -150,7 +150,7 @@ final class RefusalsLabTest {
 
     private static void refusesForItsHost(LabBot bot) throws InterruptedException {
         Lab.awaitSurvivors();
-        refuses(bot, ASK, "I cannot work on its host");
+        refuses(bot, ASK, "I cannot work on 10.0.1.2");
     }
 
     private void refusesWithKnownHosts(String known, String clue) throws InterruptedException, IOException {

@@ -52,7 +52,7 @@ public final class AddMember implements Runbook {
                                 joining ->
                                         JoiningHost.notAProxy(joining.place()).isEmpty()
                                                 ? refusals.no(
-                                                        "It is a proxy: its data directory holds `proxy`.",
+                                                        address + " is a proxy: its data directory holds `proxy`.",
                                                         "Ask `promote proxy " + address + "`.")
                                                 : Growth.plan(
                                                         now,
@@ -67,6 +67,6 @@ public final class AddMember implements Runbook {
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .map(member -> refusals.no(
-                        "Member " + member.id() + " at " + member.where() + " has that name.", "Use another name."));
+                        "The member at " + member.where() + " has that name.", "Ask again with another name."));
     }
 }

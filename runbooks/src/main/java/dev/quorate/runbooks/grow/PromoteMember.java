@@ -54,7 +54,7 @@ public final class PromoteMember implements Runbook {
 
     private static Optional<Refusal> voter(Refusals refusals, Member member) {
         return member.voter()
-                ? Optional.of(refusals.no("It is already a voter.", "Ask `members` to see who votes."))
+                ? Optional.of(refusals.no(member.where() + " is already a voter.", "Ask `members` to see who votes."))
                 : Optional.empty();
     }
 

@@ -69,10 +69,10 @@ public final class MoveMember implements Runbook {
         if (!now.health().healthy(old) || old.learner()) {
             return old.learner()
                     ? refusals.no(
-                            "It is a learner and has no vote to move.",
+                            old.where() + " is a learner and has no vote to move.",
                             "Ask `remove member " + old.where() + "`, then `add member NAME at " + address + "`.")
                     : refusals.no(
-                            "It is not healthy: "
+                            old.where() + " is not healthy: "
                                     + (now.health().health().get(old.id()) instanceof ClusterHealth.Down(var why)
                                             ? why
                                             : "unknown")
@@ -82,7 +82,7 @@ public final class MoveMember implements Runbook {
         }
         if (now.nextLeader(old).isEmpty()) {
             return refusals.no(
-                    "It is the only healthy voter, so no other member can take over as leader yet.",
+                    old.where() + " is the only healthy voter, so no other member can take over as leader yet.",
                     "Ask `add member NAME at " + address + "`. When that is done, ask `remove member " + old.where()
                             + "`.");
         }

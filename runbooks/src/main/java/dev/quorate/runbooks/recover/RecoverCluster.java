@@ -69,7 +69,7 @@ public final class RecoverCluster implements Runbook {
     }
 
     private static Refusal healthy(Ask ask, LostCluster cluster, ClusterHealth.Clear health, Refusals refusals) {
-        var why = "It has not lost its quorum: " + health.quorum().words() + ".";
+        var why = "The cluster has not lost its quorum: " + health.quorum().tally() + ".";
         var named = cluster.named(ask.target("X"));
         var odd = DataComparison.of(cluster.seen(), health) instanceof DataComparison.Different different
                 ? different.odd()
@@ -127,7 +127,7 @@ public final class RecoverCluster implements Runbook {
             return refusals.no(
                     "`" + ask.target("X") + "` names " + (named.isEmpty() ? "no host" : named.size() + " hosts")
                             + " of this cluster. The hosts are " + cluster.hostList() + ".",
-                    "Use an address.");
+                    "Ask again with one of these addresses.");
         }
         if (cluster.seen().facts(named.getFirst()).isEmpty()) {
             return refusals.no(
@@ -151,14 +151,14 @@ public final class RecoverCluster implements Runbook {
             return refusals.no(
                     named.getFirst() + " holds no data of any member.",
                     survivors.isEmpty()
-                            ? (cluster.unreached().isEmpty() ? "No host" : "No host that I reach")
-                                    + " holds any: ask `restore cluster from SNAPSHOT`."
+                            ? withoutSurvivors(cluster)
                             : "Survivors, most data first: "
                                     + String.join(
                                             "; ",
                                             survivors.stream()
-                                                    .map(Survivor::line)
-                                                    .toList()) + ".");
+                                                    .map(Survivor::holds)
+                                                    .toList()) + ". Ask `recover cluster from "
+                                    + survivors.getFirst().place().address() + "`.");
         }
         if (StaleMajority.by(ask, cluster).isPresent()) {
             return new LoneStart(ask, cluster, refusals, chosen.get()).plan();
@@ -179,6 +179,15 @@ public final class RecoverCluster implements Runbook {
         return cluster.isMajority(started)
                 ? alreadyStarted(started, cluster, refusals)
                 : new MajorityRestart(ask, cluster).plan(whole);
+    }
+
+    private static String withoutSurvivors(LostCluster cluster) {
+        return cluster.unreached().isEmpty()
+                ? "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost. Ask"
+                        + " `restore cluster from latest`."
+                : "No host that I reach holds any. Bring the others back if you can: they may have the only data that"
+                        + " is left. Otherwise ask `restore cluster from SNAPSHOT`, which loses the writes since that"
+                        + " snapshot.";
     }
 
     /// The others give up their data for the chosen member's, so none of them may have more than it has.
@@ -223,7 +232,7 @@ public final class RecoverCluster implements Runbook {
                         + started.stream()
                                 .map(one -> one.place().address().value())
                                 .collect(Collectors.joining(", "))
-                        + ". They exit again or do not find each other. Nothing is lost yet.",
+                        + ". They form no quorum: they exit again or do not find each other. Nothing is lost yet.",
                 mayBeHidden(started, cluster) + howFar(started) + " their journals (`journalctl -u "
                         + started.getFirst().place().unit().name()
                         + "`) and fix the cause: a bad flag, an expired certificate, port 2380 closed between them, or"
@@ -240,8 +249,8 @@ public final class RecoverCluster implements Runbook {
         return cluster.isMajority(silent)
                 ? "First run `etcdctl endpoint health` on "
                         + silent.getFirst().place().address()
-                        + ". If it is healthy, only I cannot reach the cluster. Then stop nothing, and check the"
-                        + " network from my host to etcd's client ports. If it is not: "
+                        + ". If it says healthy, only I cannot reach the cluster: stop nothing, and check the network"
+                        + " from my host to etcd's client ports. If it fails, go on. "
                 : "";
     }
 

@@ -38,7 +38,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .map(host -> refusals.no(
                         host.address() + " is out of my reach: " + host.why()
                                 + ". If a member is there, it could come back in the middle of the recovery.",
-                        "Make it reachable. " + whatLostMeans()
+                        "Make it reachable, then ask again. " + whatLostMeans()
                                 + " Only if you know that it is off and stays off, ask again and add `lost "
                                 + String.join(
                                         ",",
@@ -51,7 +51,8 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
     private String whatLostMeans() {
         var gone = cluster.unreached().size();
         return gone == 1
-                ? "If it is only cut off by the network, `lost` throws it out and discards writes that only it has."
+                ? "To go on without it, you can declare it `lost`. If it is only cut off by the network, that discards"
+                        + " writes that only it has."
                 : "Hosts that vanish together suggest a network partition. These " + gone
                         + " may be the majority and still serve. `lost` would throw them out and discard all writes"
                         + " made there since.";
@@ -65,11 +66,11 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 .map(address -> cluster.memberHosts().contains(address)
                         ? refusals.no(
                                 address + " is named after `lost`, but its host answers me over SSH.",
-                                "Leave it out of `lost`. I then stop and mask etcd there.")
+                                "Leave it out of `lost` and ask again. The plan then stops and masks etcd there.")
                         : refusals.no(
                                 address + " is named after `lost`, but it is not in this cluster. The hosts are "
                                         + cluster.hostList() + ".",
-                                "Leave it out of `lost`, or correct it."));
+                                "Leave it out of `lost`, or correct it. Then ask again."));
     }
 
     private Optional<Refusal> foreign() {
@@ -118,8 +119,9 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                         .anyMatch(host -> host.address().equals(view.endpoint().address())))
                 .findFirst()
                 .map(view -> refusals.no(
-                        view.endpoint() + " answers as member " + view.status().memberId()
-                                + ", but I cannot work on its host. So I could not stop it.",
+                        view.endpoint()
+                                + " answers, so etcd still runs there. I cannot work on its host, so I could not stop"
+                                + " it.",
                         "Make its host reachable for me (see `health`), or switch it off and ask again."));
     }
 
@@ -132,7 +134,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                         .filter(place -> place.unit().name().equals("etcd2.service"))
                         .findFirst()
                         .map(place -> refusals.no(
-                                "Nobody answers, and I cannot tell which etcd "
+                                "No member answers, and I cannot tell which version of etcd the unit "
                                         + place.unit().name() + " on " + place.address()
                                         + " would start. etcd 2 and 3 are recovered in different ways.",
                                 "Make sure that its binary is called etcd or etcd2 and answers `--version`."
@@ -146,11 +148,13 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                 ? Optional.of(refusals.no(
                         "The hosts hold logs of different clusters: "
                                 + cluster.survivors().stream()
-                                        .map(one -> one.place().address() + " of "
+                                        .map(one -> one.place().address() + " has cluster id "
                                                 + one.log().cluster())
                                         .collect(Collectors.joining(", "))
                                 + ".",
-                        "Find out which id belongs to this cluster before anybody touches the data."))
+                        "Delete nothing. Find out which id belongs to this cluster, from an old log of etcd."
+                                + " Check that the other host has the right disk and belongs in my configuration."
+                                + " Then ask again."))
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
@@ -54,7 +55,13 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         if (places.size() < cluster.memberHosts().size()) {
             return Optional.of(refusals.no(
                     "I can only work on " + places.size() + " of its "
-                            + cluster.memberHosts().size() + " hosts.",
+                            + cluster.memberHosts().size() + " hosts, and not on "
+                            + cluster.memberHosts().stream()
+                                    .filter(host -> places.stream()
+                                            .noneMatch(place -> place.address().equals(host)))
+                                    .map(Address::value)
+                                    .collect(Collectors.joining(" and "))
+                            + ".",
                     "Make every host reachable, with etcd's unit installed. If a host is gone for good, remove"
                             + " it from `endpoints` in my configuration. Then ask again."));
         }

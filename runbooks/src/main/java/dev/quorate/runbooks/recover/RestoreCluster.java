@@ -57,8 +57,8 @@ public final class RestoreCluster implements Runbook {
                 hasLostData(new Copies(seen, health), refusals);
             case ClusterHealth.Clear health ->
                 refusals.no(
-                        "It has not lost its quorum: " + health.quorum().words()
-                                + ". A restore would lose all writes since the snapshot.",
+                        "The cluster has not lost its quorum: "
+                                + health.quorum().tally() + ". A restore would lose all writes since the snapshot.",
                         "Ask `health` to see which member is down, and what to do about it.");
             case ClusterHealth.NoQuorum _ -> planFor(ask, new LostCluster(seen), refusals);
         };
@@ -69,8 +69,8 @@ public final class RestoreCluster implements Runbook {
         var revision = copies.cluster().revision();
         var furthest = new KeptCopies(copies.seen()).snapshotsBeyond(revision).getFirst();
         return refusals.no(
-                "It has a quorum and serves revision " + revision + "; the snapshot of " + copies.time(furthest.at())
-                        + " has revision " + furthest.revision() + ".",
+                "The cluster has a quorum and serves revision " + revision + "; the snapshot of "
+                        + copies.time(furthest.at()) + " has revision " + furthest.revision() + ".",
                 copies.unique().stream()
                         .findFirst()
                         .map(host -> "First ask `recover cluster from " + host + "`: " + copies.words(host) + ".")
@@ -82,14 +82,15 @@ public final class RestoreCluster implements Runbook {
     private static Refusal lacksData(Copies copies, Refusals refusals) {
         var host = copies.unique().getFirst();
         return refusals.no(
-                "It has a quorum, and " + host + " has data that it lacks: " + copies.words(host) + ".",
+                "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host) + ".",
                 "Keep etcd stopped there, and ask `recover cluster from " + host + "`.");
     }
 
     private static Refusal hasLostData(Copies copies, Refusals refusals) {
         var then = copies.lost().orElseThrow();
         return refusals.no(
-                "It has a quorum and serves revision " + copies.cluster().revision() + ". It had revision "
+                "The cluster has a quorum and serves revision "
+                        + copies.cluster().revision() + ". It had revision "
                         + then.revision() + " at " + copies.time(then.at())
                         + ", and no snapshot is newer than its current data.",
                 "To restore a snapshot anyway, stop etcd on every member. That is an outage, but deletes nothing. Then"
@@ -105,7 +106,7 @@ public final class RestoreCluster implements Runbook {
     /// An etcd 2 backup is a data directory. A member starts from it in the same way as a survivor.
     private static Refusal ofOldAge(LostCluster cluster, Refusals refusals) {
         return refusals.no(
-                "It runs etcd " + cluster.ages().oldest()
+                "The cluster runs etcd " + cluster.ages().oldest()
                         + ", which has no snapshots. Its backups are data directories written by `etcdctl backup`.",
                 "Find a backup: `backup.quorate-...` in the data directory of the host that made it. Stop etcd on one"
                     + " host, and move its `member` directory aside. Put the backup's `member` directory there, with"
@@ -146,8 +147,9 @@ public final class RestoreCluster implements Runbook {
         return refusals.no(
                 "I have no verified snapshot `" + word + "` of this cluster.",
                 known.isEmpty()
-                        ? "I have none at all. Recover from a survivor instead, or restore by hand from a snapshot that"
-                                + " was kept elsewhere."
-                        : "The newest are " + String.join(", ", known) + ".");
+                        ? "I have none at all. If you keep a snapshot elsewhere, restore it by hand with `etcdutl"
+                                + " snapshot restore`. But first ask `diagnose`: a member may still have its data."
+                        : "The newest are " + String.join(", ", known)
+                                + ". Ask again with one of these names, or with `latest`.");
     }
 }

@@ -24,12 +24,12 @@ final class LostHost {
             case HostView.Unreached host
             when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
                 Optional.of(refusals.no(
-                        "Its host cannot be worked on: " + host.why() + ".",
+                        "I cannot work on " + at + ": " + host.why() + ".",
                         host.instead() + " If it is gone for good, " + elsewhere));
             case HostView.Reached(_, _, var facts)
             when facts.owner() instanceof HostView.Nobody(var why) ->
                 Optional.of(refusals.no(
-                        "No unit on " + at + " owns etcd: " + why + ".",
+                        "No unit on " + at + " runs etcd: " + why + ".",
                         now.seen().hosts().stream()
                                         .flatMap(host -> host.unit().stream())
                                         .anyMatch(HostView.UnitFacts::isPod)

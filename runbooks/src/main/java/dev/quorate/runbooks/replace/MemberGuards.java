@@ -47,7 +47,8 @@ final class MemberGuards {
         }
         if (DataComparison.of(now.seen(), health) instanceof DataComparison.Different different
                 && different.odd().isEmpty()) {
-            return no(failed, "It answers and votes, but " + different.words() + ".", different.instead());
+            return no(
+                    failed, failed.where() + " answers and votes, but " + different.words() + ".", different.instead());
         }
         var sick = health.voters().stream()
                 .filter(member -> !health.healthy(member))
@@ -55,8 +56,11 @@ final class MemberGuards {
                 .toList();
         return no(
                 failed,
-                "It answers and votes. Replacing it would take a healthy voter out of the cluster.",
-                sick.isEmpty() ? elsewhere(now) : "The one in trouble is " + String.join(", ", sick) + ".");
+                failed.where() + " answers and votes. Replacing it would take a healthy voter out of the cluster.",
+                sick.isEmpty()
+                        ? elsewhere(now)
+                        : "The one in trouble is " + String.join(", ", sick) + ". Ask `diagnose " + sick.getFirst()
+                                + "`.");
     }
 
     private static String elsewhere(PlanContext now) {
@@ -69,7 +73,7 @@ final class MemberGuards {
         return failed.learner()
                 ? no(
                         failed,
-                        "It is a learner, and I only replace voters.",
+                        failed.where() + " is a learner, and I only replace voters.",
                         "If it answers, ask `promote member " + failed.where() + "`. If nobody needs it, ask"
                                 + " `remove member " + failed.where() + "`.")
                 : Optional.empty();
@@ -81,9 +85,9 @@ final class MemberGuards {
                         && seen.answeringAs(failed.id()).isEmpty()
                 ? no(
                         failed,
-                        "It does not answer me, yet the others still follow it as their leader.",
-                        "Check the network between my host and it. If it really died, the others elect a new leader"
-                                + " within seconds. Then ask again.")
+                        failed.where() + " does not answer me, yet the others still follow it as their leader.",
+                        "Check the network between my host and " + failed.where()
+                                + ". If it really died, the others elect a new leader within seconds. Then ask again.")
                 : Optional.empty();
     }
 
@@ -99,9 +103,9 @@ final class MemberGuards {
         var why = health.health().get(other.id()) instanceof ClusterHealth.Down(var reason) ? reason : "unknown";
         return no(
                 failed,
-                "Another voter is in trouble too: " + other.where() + ", " + why + ". The cluster has "
-                        + health.quorum().words() + ".",
-                "etcd adds no member while two voters are down. Bring " + other.where()
+                "Another voter is in trouble too: " + other.where() + ", " + why + ". Only "
+                        + health.quorum().tally() + ", and etcd adds no member while two voters are down.",
+                "Bring " + other.where()
                         + " back first. If both are lost, ask `replace member " + failed.where() + "," + other.where()
                         + "`. To go on without " + other.where() + ", ask `remove member " + other.where() + "`.");
     }
@@ -129,9 +133,10 @@ final class MemberGuards {
                 .or(() -> objectionToRejoin(now, failed, url)
                         .flatMap(objection -> no(
                                 failed,
-                                "Its replacement could not join. " + objection.why(),
+                                "A new member could not join in its place. " + objection.why(),
                                 "Ask `remove member " + failed.where()
-                                        + "` instead. When the rest is repaired, `add member` brings its host back.")));
+                                        + "` instead. Once that obstacle is gone, `add member` brings"
+                                        + " the host back.")));
     }
 
     /// Checks that the successor could be added. Otherwise the member is not removed.

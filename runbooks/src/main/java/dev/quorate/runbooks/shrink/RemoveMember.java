@@ -96,7 +96,8 @@ public final class RemoveMember implements Runbook {
     private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, Member member) {
         if (member.voter() && now.health().voters().size() == 1) {
             return Optional.of(refusals.no(
-                    "It is the only voter.", "A cluster needs at least one voter. To shut it down, stop etcd there."));
+                    member.where() + " is the only voter.",
+                    "A cluster needs at least one voter. To shut it down, stop etcd there."));
         }
         if (!now.leads(member)) {
             return guarded(now.health(), refusals, member);
@@ -105,7 +106,8 @@ public final class RemoveMember implements Runbook {
                 .map(heir -> stop(now, refusals, member)
                         .or(() -> guarded(now.health().ledBy(heir.id()), refusals, member)))
                 .orElseGet(() -> Optional.of(refusals.no(
-                        "It is the leader, and no other voter can take over.", "Bring back another voter first.")));
+                        member.where() + " is the leader, and no other voter can take over.",
+                        "Bring back another voter first.")));
     }
 
     /// If leadership cannot be moved, the leader is stopped before its removal, so the cluster must be able to spare
@@ -117,10 +119,10 @@ public final class RemoveMember implements Runbook {
                                 now.health(),
                                 member.peerUrls().getFirst())
                         .map(objection -> refusals.no(
-                                "It is the leader, and etcd " + now.version()
+                                member.where() + " is the leader, and etcd " + now.version()
                                         + " cannot move leadership, so I would have to stop it first. "
                                         + objection.why(),
-                                "Ask again when another member leads, or add a third one first."))
+                                "Ask again when another member leads, or add a third member first."))
                 : Optional.empty();
     }
 
@@ -168,13 +170,15 @@ public final class RemoveMember implements Runbook {
             return ByHand.of(now.seen(), refusals)
                     .map(hands -> hands.remove(now, member))
                     .orElseGet(() -> refusals.no(
-                            "It is running, and I cannot work on its host. etcd would keep running there after the"
-                                    + " removal.",
+                            "etcd on " + member.where()
+                                    + " is running, and I cannot work on its host. etcd would keep running there after"
+                                    + " the removal.",
                             "Make its host reachable for me (see `health`), or stop etcd there and ask again."));
         }
         return member.started() && !mayHaveBeenAsked(now, member)
                 ? refusals.no(
-                        "No endpoint in my configuration is at " + member.where() + ", so it may be alive.",
+                        "No endpoint in my configuration is at " + member.where()
+                                + ". So I cannot ask that member, and it may be alive.",
                         "Add it to the cluster's `endpoints` and reload me (`systemctl reload quorate`), then ask"
                                 + " again.")
                 : plan(now, member, Optional.empty());

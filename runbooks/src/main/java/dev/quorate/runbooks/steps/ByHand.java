@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Refusal;
 import java.util.ArrayList;
@@ -114,7 +115,10 @@ public final class ByHand {
         return behind(named.get()).orElseGet(() -> {
             recover(from, seats);
             return commands(
-                    "By hand, the last writes before the failure can be lost. With an SSH login I would keep them.");
+                    "Writes that never reached " + from
+                            + " will be lost. By hand, the last writes before the failure can be lost too; with an SSH"
+                            + " login I would keep them. ",
+                    "");
         });
     }
 
@@ -180,9 +184,12 @@ public final class ByHand {
         lines.add("Once that has worked on all of them, on " + hosts(seats) + ": `" + HandCommands.UP_WITH_DATA + "`");
         lines.add("Ask me for the members, to see the new id of the cluster. Write it as cluster-id into my"
                 + " configuration, and reload me (`systemctl reload quorate`)");
-        return commands((voters.isEmpty() ? "I assume that the peer port is 2380. " : "")
-                + "If the tool does not know --bump-revision, leave out that and --mark-compacted, and restart all"
-                + " clients afterwards.");
+        return commands(
+                "All writes after the snapshot of " + Utc.day(snapshot.at()) + " (revision " + snapshot.revision()
+                        + ") will be lost. ",
+                (voters.isEmpty() ? "I assume that the peer port is 2380. " : "")
+                        + "If the tool does not know --bump-revision, leave out that and --mark-compacted, and restart"
+                        + " all clients afterwards.");
     }
 
     private record Seat(String name, Url peer, List<Url> clients) {
@@ -249,22 +256,31 @@ public final class ByHand {
     }
 
     private Refusal commands(String note) {
+        return commands("", note);
+    }
+
+    /// `loss` comes before all else that is said about the steps.
+    private Refusal commands(String loss, String note) {
         if (runs(version -> !version.hasLearners())) {
             return refusals.no(
                     WHY, "Give me an SSH login on its hosts. I can only print commands for etcd 3.4 or newer.");
         }
         var tls = seen.endpoints().getFirst().endpoint().scheme().equals("https");
-        lines.addFirst("On each host named below, open a root shell and keep it. With kubeadm type `"
-                + HandCommands.forKubeadm(tls) + "`. With a unit, put your own values into `"
-                + HandCommands.forUnit(tls) + "`");
+        lines.addFirst(
+                "On each host named below, open a root shell and keep it. Define down, up and tool in it, which the"
+                        + " later steps use. With kubeadm type `"
+                        + HandCommands.forKubeadm(tls) + "`. With a unit, put your own values into `"
+                        + HandCommands.forUnit(tls) + "`");
         return refusals.no(
                 WHY,
-                "These steps do it by hand and delete nothing. Stop if one fails. They do not cover"
-                        + " --wal-dir. "
-                        + (runs(version -> version.isAtLeast(3, 6, 0))
-                                ? ""
-                                : "Where there is no etcdutl, type etcdctl. ")
-                        + note
+                (loss
+                                        + "These steps do it by hand and delete nothing. Stop if one fails. Do not use"
+                                        + " them if etcd runs with --wal-dir. "
+                                        + (runs(version -> version.isAtLeast(3, 6, 0))
+                                                ? ""
+                                                : "Where there is no etcdutl, type etcdctl in its place. ")
+                                        + note)
+                                .strip()
                         + IntStream.range(0, lines.size())
                                 .mapToObj(at -> "\n" + (at + 1) + ". " + lines.get(at) + ".")
                                 .collect(Collectors.joining()));

@@ -37,7 +37,7 @@ public record DataGuards(Refusals refusals, PlanContext now) {
         }
         return refusals.because(
                 Copies.isUnique(copies.standing(host)),
-                "It has data that the cluster lacks: " + copies.words(host) + ".",
+                host + " has data that the cluster lacks: " + copies.words(host) + ".",
                 "Do not start etcd there" + stopping(host) + ". Ask `recover cluster from " + host
                         + "` to bring its data back. To give that data up instead, move " + directory(host)
                         + "/member away yourself and ask again.");

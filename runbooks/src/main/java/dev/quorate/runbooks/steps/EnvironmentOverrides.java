@@ -18,7 +18,12 @@ import java.util.stream.Collectors;
 record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts unit, String stamp) {
     Overrides.Made with(Bootstrap bootstrap) {
         if (!Address.isValid(bootstrap.name())) {
-            return Overrides.unfit(refusals, at, unit, "gives the member a name that would have to be quoted");
+            return new Overrides.Unfit(refusals.no(
+                    unit.name() + " on " + at
+                            + " gives the member a name that would have to be quoted. I cannot write such a"
+                            + " name into its settings safely.",
+                    "Set ETCD_NAME or --name there to a name of letters, digits, dots and dashes. Run"
+                            + " `systemctl daemon-reload`, then ask again."));
         }
         var settings = bootstrap.settings();
         var named = unit.memberName().equals(bootstrap.name());
@@ -58,7 +63,8 @@ record EnvironmentOverrides(Refusals refusals, Address at, HostView.UnitFacts un
                         unit.name() + " on " + at + " has " + what + " in "
                                 + (unit.shellText().isPresent()
                                         ? "the text of its `sh -c`."
-                                        : "a variable that its ExecStart names."),
+                                        : "a variable that its ExecStart names.")
+                                + " I have to change them for one start, and cannot do that there.",
                         "Take " + String.join(", ", left) + " out of there, and write "
                                 + left.stream()
                                         .map(flag -> "`Environment=\"" + Bootstrap.variable(flag) + "=VALUE\"`")

@@ -81,7 +81,7 @@ public final class HostGuards {
     private Optional<Refusal> masked() {
         return refusals.because(
                 unit.masked(),
-                unit.name() + " on " + host.address() + " is masked, so systemd cannot tell what it would start.",
+                unit.name() + " on " + host.address() + " is masked, so I cannot read its settings.",
                 "Run `" + Mask.lift(unit) + "` there, which starts nothing. Then ask again.");
     }
 
@@ -91,7 +91,7 @@ public final class HostGuards {
                 unit.fragmentPath().startsWith("/etc/systemd/system.control/"),
                 unit.name() + " on " + host.address() + " is installed as " + unit.fragmentPath()
                         + ". A runtime mask has no effect there, so etcd could start in the middle of the repair.",
-                "Move the file to /etc/systemd/system, run `systemctl daemon-reload`, then ask again.");
+                "On that host, move the file to /etc/systemd/system, run `systemctl daemon-reload`, then ask again.");
     }
 
     private Optional<Refusal> needsReload() {
@@ -100,7 +100,8 @@ public final class HostGuards {
                 "The files of " + unit.name() + " on " + host.address()
                         + " were changed, and systemd has not read them yet. My daemon-reload would apply changes that"
                         + " are not in the plan.",
-                "Look at `systemctl cat " + unit.name() + "`, run `systemctl daemon-reload`, then ask again.");
+                "On that host, check the changes with `systemctl cat " + unit.name()
+                        + "`. If they are right, run `systemctl daemon-reload`, then ask again.");
     }
 
     /// A forgotten force-new-cluster throws out every other member at the next restart, wherever it is set.
@@ -112,7 +113,7 @@ public final class HostGuards {
                 .map(one -> refusals.no(
                         "force-new-cluster is still set on " + one.address()
                                 + ": its next restart would throw every other member out.",
-                        "Take the setting out (look for 98-force-new-cluster.conf), run `systemctl"
+                        "On that host, take the setting out (look for 98-force-new-cluster.conf), run `systemctl"
                                 + " daemon-reload`, then ask again."));
     }
 
@@ -129,7 +130,7 @@ public final class HostGuards {
     private Refusal leftover(HostView where, HostView.DropIn file) {
         return refusals.no(
                 "A temporary drop-in of an earlier repair was left on " + where.address() + ": " + file.path() + ".",
-                "Read it, delete it, run `systemctl daemon-reload`, then ask again.");
+                "On that host, read the file and delete it. Run `systemctl daemon-reload` there, then ask again.");
     }
 
     /// Checks that the data directory can be set aside as a whole.
@@ -147,16 +148,20 @@ public final class HostGuards {
                                 .filter(version -> version.generation() == Generation.V2)
                                 .isPresent())) {
             return Optional.of(refusals.no(
-                    "Its WAL is in " + log.get() + ", which I cannot set aside together with its data.",
-                    "I need etcd 3, and the WAL in a subfolder of its own, such as `ETCD_WAL_DIR=/wal/etcd`."
-                            + " Stop etcd, move the WAL there, change the setting, then ask again."));
+                    "etcd on " + host.address() + " keeps its WAL in " + log.get()
+                            + ", which I cannot set aside together with its data. I can move a separate WAL"
+                            + " only if it has a subfolder of its own, and only for etcd 3.",
+                    "On " + host.address()
+                            + ", stop etcd and move the WAL into such a subfolder, for example /wal/etcd. Set"
+                            + " `ETCD_WAL_DIR=/wal/etcd`, then ask again."));
         }
         var data = host.facts().data();
         return refusals.because(
                 data.isEmpty() || !data.get().path().startsWith("/"),
                 "The settings of " + unit.name() + " on " + host.address() + " name no absolute data directory.",
                 host.facts().symptoms().scriptFlags().isEmpty()
-                        ? "Set ETCD_DATA_DIR or --data-dir to an absolute path, then ask again."
+                        ? "Set ETCD_DATA_DIR or --data-dir to an absolute path: the one where the data is now, if"
+                                + " there is any. Then ask again."
                         : "Write `Environment=ETCD_DATA_DIR=PATH` with the path that etcd uses now into a drop-in, and"
                                 + " take any --data-dir out of " + unit.script() + ". Then ask again.");
     }
@@ -173,7 +178,8 @@ public final class HostGuards {
                 .map(endpoint -> refusals.no(
                         unit.name() + " on " + host.address() + " serves port "
                                 + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                                + ", and the endpoint is " + endpoint + ". The unit may belong to another cluster.",
+                                + ", but the endpoint in my configuration is " + endpoint
+                                + ". The unit may belong to another cluster.",
                         "If it does, repair this member by hand: I support one etcd per host. If not, make the endpoint"
                                 + " and the unit's advertise-client-urls agree, then ask again."));
     }
@@ -186,7 +192,8 @@ public final class HostGuards {
                 .map(wal -> refusals.no(
                         holdsLogOf(wal) + ", not of member " + member
                                 + ". It is the wrong host, the wrong disk or an old copy.",
-                        "Find out whose data this is before anybody touches it."));
+                        "Do not delete or move that data. Check that " + host.address()
+                                + " is the right host and has the right disk mounted, then ask again."));
     }
 
     /// Checks that this unit runs the member that the others know at `peer`. A stopped unit was found only by its
@@ -197,7 +204,8 @@ public final class HostGuards {
                 : ListenUrls.away(unit, peer)
                         .map(problem -> refusals.no(
                                 unit.name() + " on " + host.address()
-                                        + " may not be this member's unit: it has no log, and it " + problem + ".",
+                                        + " may not be this member's unit. Its data directory has no log, and the unit "
+                                        + problem + ".",
                                 "If another unit ran this member, repair it by hand. If not, correct the settings of "
                                         + unit.name() + ", run `systemctl daemon-reload`, then ask again."));
     }
@@ -237,8 +245,8 @@ public final class HostGuards {
                 "The disk of " + host.address() + " has " + host.facts().freeBytes() / MIB
                         + " MiB free. A new member needs " + needed / MIB
                         + " MiB: two WAL segments, twice the database, and a margin.",
-                "Free space there, then ask again. If the full disk stopped the member, a restart may be enough: see"
-                        + " `health`.");
+                "Free space there. Then ask `health`: if the full disk stopped etcd, a restart may be enough."
+                        + " Otherwise ask again.");
     }
 
     private Optional<Refusal> version(Version running) {

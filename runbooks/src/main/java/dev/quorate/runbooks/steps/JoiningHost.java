@@ -34,10 +34,12 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .filter(member -> member.isAt(address))
                 .findFirst()
                 .map(member -> refusals.no(
-                        "Member " + member.id() + " is there already"
+                        "A member is at " + address + " already"
                                 + (member.started() ? "." : ", added and never started."),
                         member.started()
-                                ? "If it has failed, ask `replace member " + address + "`."
+                                ? "Choose a host that is not a member. If the member there has failed, ask `replace"
+                                        + " member "
+                                        + address + "`."
                                 : "Ask `remove member " + member.id() + "` first, then ask again."));
     }
 
@@ -46,10 +48,10 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
     private Optional<Refusal> secondVoter() {
         return refusals.because(
                 now.health().voters().size() == 1 && !now.version().hasLearners(),
-                "It has one voter, and etcd " + now.version()
+                "The cluster has one voter, and etcd " + now.version()
                         + " has no learners. Adding a second voter would block all writes until it starts, and could"
                         + " not be undone.",
-                "Upgrade it to 3.4 or later first, where a second member joins as a learner.");
+                "Upgrade etcd to 3.4 or later, where a second member joins as a learner. Then ask again.");
     }
 
     /// Growing is not a repair: every voter must be healthy first, and no learner may be pending.
@@ -60,8 +62,8 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                 .toList();
         if (!sick.isEmpty()) {
             return Optional.of(refusals.no(
-                    "A voter is in trouble: " + String.join(", ", sick) + "; "
-                            + now.health().quorum().words() + ".",
+                    "A voter is in trouble: " + String.join(", ", sick) + ". Only "
+                            + now.health().quorum().tally() + ", and I add a member only when all are.",
                     "Bring " + sick.getFirst() + " back first. If its host is gone for good, ask `replace member "
                             + sick.getFirst() + " with " + address + "`."));
         }
@@ -119,8 +121,9 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
         return ListenUrls.problem(place.unit(), address, now.peerUrlAt(address), clientUrl())
                 .map(problem -> refusals.no(
                         place.unit().name() + " on " + address + " " + problem + ".",
-                        "Correct its settings (`quorate render " + now.ask().cluster() + " NAME " + address
-                                + "` prints right ones), run `systemctl daemon-reload`, then ask again."));
+                        "Correct its settings; `quorate render " + now.ask().cluster() + " NAME " + address
+                                + "` on my host prints right ones. Run `systemctl daemon-reload` on " + address
+                                + ", then ask again."));
     }
 
     /// A permanent proxy setting would apply at every start. A proxy by discovery stops being one without discovery.
@@ -144,7 +147,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
         var data = place.host().facts().data();
         return data.filter(HostView.DataDirectory::hasProxy).isPresent()
                 ? Optional.empty()
-                : Optional.of("It is not a proxy: its data directory holds no `proxy`"
+                : Optional.of(place.address() + " is not a proxy: its data directory holds no `proxy`"
                         + data.filter(found -> !found.entries().isEmpty())
                                 .map(found -> ", but " + String.join(", ", found.entries()))
                                 .orElse("")

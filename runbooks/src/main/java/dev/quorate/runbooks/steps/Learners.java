@@ -17,7 +17,6 @@ import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /// Advice for a learner that somebody added and never promoted. It is one step away from being a healthy voter.
@@ -29,7 +28,8 @@ public record Learners(PlanContext now, Refusals refusals) {
         return now.health().learners().stream()
                 .findFirst()
                 .map(learner -> refusals.no(
-                        "There is a learner, " + learner.id() + " at " + learner.where() + ": " + state(learner) + ".",
+                        "There is a learner at " + learner.where() + ": " + state(learner)
+                                + ". I change one member at a time.",
                         instead(learner)));
     }
 
@@ -37,7 +37,8 @@ public record Learners(PlanContext now, Refusals refusals) {
     public Optional<Refusal> notReady(Member learner) {
         return isInSync(learner)
                 ? Optional.empty()
-                : Optional.of(refusals.no(capital(state(learner)) + ".", instead(learner)));
+                : Optional.of(refusals.no(
+                        "The learner " + learner.where() + " is not ready: " + state(learner) + ".", instead(learner)));
     }
 
     public static Check inSync(Member learner) {
@@ -103,7 +104,7 @@ public record Learners(PlanContext now, Refusals refusals) {
             return "it was added and has never started";
         }
         if (now.health().health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
-            return "it does not answer, " + why;
+            return "it does not answer (" + why + ")";
         }
         return isInSync(learner) ? "it has caught up, but was never promoted" : "it has not caught up yet";
     }
@@ -115,16 +116,13 @@ public record Learners(PlanContext now, Refusals refusals) {
                     + ". Then ask again.";
         }
         if (!now.health().healthy(learner)) {
-            return "Ask `health` why, and bring it back. If nobody needs it, ask " + removal + ". Then ask again.";
+            return "If nobody needs that learner, ask " + removal + ". Otherwise bring it back: `diagnose "
+                    + learner.where() + "` says why it is down.";
         }
         var promotion = "`promote member " + learner.where() + "`";
         var healthy = now.health().healthyVoters().size() + 1;
         return isInSync(learner)
                 ? "Ask " + promotion + ": that makes " + healthy + " healthy voters at once. Then ask again."
                 : "Wait a little, then ask " + promotion + ". A learner does not affect the quorum.";
-    }
-
-    private static String capital(String text) {
-        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 }

@@ -43,7 +43,7 @@ public record Overrides(String path, String content, Optional<Companion> compani
         var at = place.address();
         var unit = place.unit();
         if (isUnread(unit)) {
-            return unfit(refusals, at, unit, "reads a configuration file that I could not read");
+            return unread(refusals, at, unit);
         }
         var script = new ScriptGuards(refusals, place).againstJoining();
         if (script.isPresent()) {
@@ -76,7 +76,7 @@ public record Overrides(String path, String content, Optional<Companion> compani
         var at = place.address();
         var unit = place.unit();
         if (isUnread(unit)) {
-            return unfit(refusals, at, unit, "reads a configuration file that I could not read");
+            return unread(refusals, at, unit);
         }
         var settings = Bootstrap.alone(place.version().generation());
         if (unit.container().isPresent()) {
@@ -146,10 +146,18 @@ public record Overrides(String path, String content, Optional<Companion> compani
                 .allMatch(c -> c < 128 && (Character.isLetterOrDigit(c) || "._:/=,@+-[]${}".indexOf(c) >= 0));
     }
 
+    private static Unfit unread(Refusals refusals, Address at, HostView.UnitFacts unit) {
+        return new Unfit(refusals.no(
+                unit.name() + " on " + at + " reads a configuration file that I could not read: "
+                        + unit.setting("ETCD_CONFIG_FILE").orElseThrow() + ".",
+                "Put that file back or make it readable, or correct its path in the unit. Then ask again."));
+    }
+
     static Unfit unfit(Refusals refusals, Address at, HostView.UnitFacts unit, String why) {
         return new Unfit(refusals.no(
-                unit.name() + " on " + at + " " + why + ".",
-                "I cannot override that safely. Move its bootstrap settings into Environment= lines of a"
-                        + " drop-in and ask again, or repair it by hand."));
+                unit.name() + " on " + at + " " + why + ". So I cannot override its settings safely.",
+                "Move the bootstrap settings (initial-cluster, initial-cluster-state, discovery) into Environment="
+                        + " lines of a drop-in (`systemctl edit "
+                        + unit.name() + "`). Then ask again, or repair the member by hand."));
     }
 }

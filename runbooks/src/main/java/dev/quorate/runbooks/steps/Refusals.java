@@ -13,6 +13,7 @@ import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,6 +38,15 @@ public record Refusals(String what) {
         return no((cause.summary() + " " + cause.meaning()).strip(), FindingText.advice(cause));
     }
 
+    /// Also names the other hosts on which `all` findings have the same cause.
+    Refusal forCause(Finding cause, List<Finding> all) {
+        return no(forCause(cause).why(), advice(cause, all));
+    }
+
+    private static String advice(Finding cause, List<Finding> all) {
+        return FindingText.alsoNeededOn(cause, all).map(words -> words + "\n").orElse("") + FindingText.advice(cause);
+    }
+
     /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes and the first cure.
     public Refusal unclear(ClusterState seen) {
         var causes = Findings.in(seen).stream().filter(Finding::matters).toList();
@@ -48,7 +58,7 @@ public record Refusals(String what) {
                         ? forCause(cause).why()
                         : cause.summary())
                 .collect(Collectors.joining(" "));
-        return no(why, first.map(FindingText::advice).orElse("Find the cause first:\n`diagnose`"));
+        return no(why, first.map(cause -> advice(cause, causes)).orElse("Find the cause first. Ask me:\n`diagnose`"));
     }
 
     /// Refuses during a rolling upgrade from etcd 2 to 3: neither the v2 nor the v3 forms fit all members.
@@ -61,7 +71,7 @@ public record Refusals(String what) {
 
     Refusal noPlaceForABackup(Version version) {
         return no(
-                "It runs etcd " + version
+                "The cluster runs etcd " + version
                         + ", so I need to run `etcdctl backup` on the host of a healthy voter. I cannot see the data"
                         + " on any such host.",
                 "Make one of these hosts reachable for me (see `health`), then ask again.");
@@ -71,40 +81,51 @@ public record Refusals(String what) {
     Optional<Refusal> nobodyHealthy(ClusterHealth.Clear health) {
         return because(
                 health.healthyVoters().isEmpty(),
-                "I see no healthy voter: " + health.quorum().words() + ".",
+                "I see no healthy voter, so the cluster may have lost its quorum.",
                 "Ask `health` to see what is wrong with each member.");
     }
 
     public Refusal hostUnknown(Address address) {
         return no(
-                "Its host " + address + " is not in my configuration, and I connect only to configured hosts.",
-                "Add it to the cluster's `endpoints` or `hosts`, then run `systemctl reload quorate`.");
+                "The host " + address + " is not in my configuration, and I connect only to configured hosts.",
+                "Add it to the cluster's `endpoints` or `hosts`, run `systemctl reload quorate` on my host, then ask"
+                        + " again.");
     }
 
     public Refusal hostUnreached(HostView.Unreached host) {
-        return no("I cannot work on its host: " + host.why() + ".", host.instead() + " Nothing was changed.");
+        return no("I cannot work on " + host.address() + ": " + host.why() + ". Nothing was changed.", host.instead());
     }
 
     public Refusal foreign(Address at, String manager) {
-        return foreign(at, manager, Distribution::changingMembers);
+        return foreign(
+                at,
+                manager,
+                Distribution::changingMembers,
+                "First copy etcd's data on " + at
+                        + " to a safe place: I have not compared it. Then use the tool that set up this etcd, or work"
+                        + " by hand. etcd's guide \"Runtime reconfiguration\" has the steps.");
     }
 
-    private Refusal foreign(Address at, String manager, Function<Distribution, String> way) {
+    private Refusal foreign(Address at, String manager, Function<Distribution, String> way, String otherwise) {
         return no(
                 "etcd on " + at + " is run by " + manager + ", which would undo my changes.",
-                "Use the tools of " + manager + " instead."
-                        + Distribution.named(manager)
-                                .map(known -> " " + way.apply(known))
-                                .orElse(""));
+                Distribution.named(manager)
+                        .map(known -> "Use the tools of " + manager + " instead. " + way.apply(known))
+                        .orElse(otherwise));
     }
 
     public Refusal foreignWithoutQuorum(Address at, String manager) {
-        return foreign(at, manager, Distribution::recovering);
+        return foreign(
+                at,
+                manager,
+                Distribution::recovering,
+                "First copy etcd's data on every host to a safe place, and find the newest. Then use the tool that set"
+                        + " up this etcd, or work by hand. etcd's guide \"Disaster recovery\" has the steps.");
     }
 
     public Refusal noUnit(Address at, String why) {
         return no(
                 "No systemd unit on " + at + " runs etcd: " + why + ".",
-                "Install and enable the unit, then ask again.");
+                "Install etcd there and enable its unit, without starting it. Then ask again.");
     }
 }

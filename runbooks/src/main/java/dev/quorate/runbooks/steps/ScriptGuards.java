@@ -15,7 +15,8 @@ record ScriptGuards(Refusals refusals, EtcdHost place) {
         return words().filter(Bootstrap::hasFlag)
                 .findFirst()
                 .map(flag -> no(
-                        "hands etcd " + flag + ". A new member needs another value, and etcd exits if it gets both.",
+                        "hands etcd " + flag
+                                + ". I have to set another value for the new member, and etcd exits if it gets both.",
                         "the flag",
                         assignment(Bootstrap.variable(flag))));
     }

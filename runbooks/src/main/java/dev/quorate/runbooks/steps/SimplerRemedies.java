@@ -2,7 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Refusal;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public record SimplerRemedies(Refusals refusals, ClusterState seen) {
     /// Whatever keeps etcd from starting on this host would also block a new member, after the old one was removed.
     public Optional<Refusal> onHost(EtcdHost place) {
         return Obstacles.on(place.address(), seen)
-                .map(refusals::forCause)
+                .map(cause -> refusals.forCause(cause, Findings.in(seen)))
                 .or(() -> new ContainerGuards(refusals, place).refusal())
                 .or(() -> new ScriptGuards(refusals, place).bootstrapFlag());
     }
@@ -30,13 +30,14 @@ public record SimplerRemedies(Refusals refusals, ClusterState seen) {
                         .flatMap(data -> data.wal()
                                 .filter(log -> log.cluster().equals(now.health().id())
                                         && now.health().member(log.member()).isEmpty())
-                                .map(log -> removed(host, unit, log.member()))));
+                                .map(_ -> removed(host, unit))));
     }
 
-    private Refusal removed(HostView.Reached host, HostView.UnitFacts unit, MemberId member) {
+    private Refusal removed(HostView.Reached host, HostView.UnitFacts unit) {
         return refusals.no(
-                host.address() + " holds the data of member " + member
-                        + ", which somebody has removed from the cluster; a removed member never comes back.",
+                host.address()
+                        + " holds the data of a member that somebody has removed from the cluster; a removed member"
+                        + " never comes back. The host can only join as a new member.",
                 "On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
                         + new EtcdHost(host, unit).focus().moveAside("removed")
                         + "`, which deletes nothing. Then ask `add member " + unit.memberName() + " at "

@@ -56,7 +56,7 @@ class GrowRefusalsTest {
 
     private static Stream<Refused> who() {
         return Stream.of(
-                Refused.no("a member", PROMOTE, "promote proxy 10.0.1.2", proxy(), "is there already"),
+                Refused.no("a member", PROMOTE, "promote proxy 10.0.1.2", proxy(), "A member is at 10.0.1.2 already"),
                 add("one that was added and never started", spare().unstarted(4), "added and never started"),
                 Refused.no(
                         "a name that is taken",
@@ -64,7 +64,7 @@ class GrowRefusalsTest {
                         "add member node1 at 10.0.1.4",
                         spare(),
                         "at 10.0.1.1 has that name"),
-                Refused.no("a spare that is no proxy", PROMOTE, PROMOTING, spare(), "It is not a proxy"),
+                Refused.no("a spare that is no proxy", PROMOTE, PROMOTING, spare(), "is not a proxy"),
                 add("a proxy that is no spare", proxy(), "Ask `promote proxy 10.0.1.4`"));
     }
 
@@ -80,7 +80,7 @@ class GrowRefusalsTest {
                         spare().silent(2)
                                 .silent(3)
                                 .reading(1, new EndpointView.NotCurrent("it cannot read from a quorum")),
-                        "No member can read from a quorum"));
+                        "The cluster has no quorum"));
     }
 
     private static Stream<Refused> host() {

@@ -34,15 +34,23 @@ class MoveRefusalsTest {
     static Stream<Refused> cases() {
         return Stream.of(
                 no("an unknown word", "move member node9 to 10.0.1.4", spare(), "No member has that"),
-                no("one that is down", MOVING, spare().silent(2), "It is not healthy"),
+                no("one that is down", MOVING, spare().silent(2), "is not healthy"),
                 no(
                         "a learner",
                         "move member 10.0.1.5 to 10.0.1.4",
                         spare().learner(5),
-                        "It is a learner and has no vote to move"),
+                        "10.0.1.5 is a learner and has no vote to move"),
                 no("another voter that is down", MOVING, spare().silent(3), "A voter is in trouble: 10.0.1.3"),
-                no("another member's host", "move member 10.0.1.2 to 10.0.1.3", spare(), "is there already"),
-                no("its own host", "move member 10.0.1.2 to 10.0.1.2", spare(), "is there already"),
+                no(
+                        "another member's host",
+                        "move member 10.0.1.2 to 10.0.1.3",
+                        spare(),
+                        "already. Choose a host that is not a member"),
+                no(
+                        "its own host",
+                        "move member 10.0.1.2 to 10.0.1.2",
+                        spare(),
+                        "already. Choose a host that is not a member"),
                 no(
                         "the only voter",
                         "move member 10.0.1.1 to 10.0.1.2",
@@ -57,7 +65,8 @@ class MoveRefusalsTest {
                                         host -> host.isUnreached(
                                                 HostView.Obstacle.NO_SUDO,
                                                 "the login quorate may not use sudo on 10.0.1.2",
-                                                "Install the sudoers file of the manual.")),
+                                                "Let quorate run sudo without a password there (a file in"
+                                                        + " /etc/sudoers.d).")),
                         "may not use sudo"),
                 no(
                         "its host with another member's log",

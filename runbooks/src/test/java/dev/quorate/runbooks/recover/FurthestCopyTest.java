@@ -138,7 +138,7 @@ class FurthestCopyTest {
     @Test
     void a_healthy_majority_that_has_the_data_stays() {
         var lagging = SceneFactory.OLD.of(3).revision(500).leads(2).silent(1).host(1, host -> stopped(host, 290, 299));
-        assertThat(asking("10.0.1.1", lagging).refusal().text()).contains("It has not lost its quorum");
+        assertThat(asking("10.0.1.1", lagging).refusal().text()).contains("has not lost its quorum");
     }
 
     /// etcd on that host is in a crash loop, so its data was not read.

@@ -24,7 +24,7 @@ class HiddenMembersTest {
                 assertThat(bot.answer("bob", "health")).doesNotContain("lacks", "recover cluster");
                 assertThat(bot.answer("bob", "restart member " + host + WHY)).doesNotContain("cluster lacks:");
                 assertThat(bot.refusal("bob", "recover cluster from " + host + WHY))
-                        .contains("It has not lost its quorum");
+                        .contains("has not lost its quorum");
             }
         }
     }

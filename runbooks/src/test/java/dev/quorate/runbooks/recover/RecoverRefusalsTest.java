@@ -52,7 +52,7 @@ class RecoverRefusalsTest {
 
     private static Stream<Refused> alive() {
         return Stream.of(
-                no("a cluster with a quorum", FROM, SceneFactory.OLD.of(3).silent(2), "It has not lost its quorum"),
+                no("a cluster with a quorum", FROM, SceneFactory.OLD.of(3).silent(2), "has not lost its quorum"),
                 no(
                         "a look that contradicts itself",
                         FROM,
@@ -86,7 +86,7 @@ class RecoverRefusalsTest {
                         "no data anywhere",
                         FROM,
                         lone().host(1, SceneHost::wiped),
-                        "No host holds any: ask `restore cluster from SNAPSHOT`"),
+                        "will be lost. Ask `restore cluster from latest`"),
                 no(
                         "a member that was wiped and started again under its old id",
                         "recover cluster from 10.0.1.2",
@@ -132,7 +132,7 @@ class RecoverRefusalsTest {
                         "a foreign manager",
                         FROM,
                         lone().host(2, host -> host.owner = Optional.of(new HostView.Foreign("kubelet"))),
-                        "the tools of kubelet"),
+                        "use the tool that set up this etcd"),
                 no(
                         "a full disk on one that is to join",
                         FROM,
@@ -155,7 +155,7 @@ class RecoverRefusalsTest {
                             host.environment.put("ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:12379");
                             host.environment.put("ETCD_ADVERTISE_CLIENT_URLS", "http://10.0.1.2:12379");
                         }),
-                        "serves port 12379, and the endpoint is http://10.0.1.2:2379"),
+                        "serves port 12379, but the endpoint in my configuration is http://10.0.1.2:2379"),
                 no(
                         "a unit that was guessed by its name",
                         FROM,

@@ -96,7 +96,7 @@ class ReplaceRefusalsTest {
                 no("an unknown word", "node9", dead(), "No member has that"),
                 no("half an address", "10.0.1", dead(), "half an address"),
                 no("an ambiguous name", "node2", dead().with(3, "node2", false), "more than one member"),
-                no("a learner", "10.0.1.4", Scene.of(3).learner(4).silent(4), "It is a learner"),
+                no("a learner", "10.0.1.4", Scene.of(3).learner(4).silent(4), "10.0.1.4 is a learner"),
                 no("a leader that is silent", "10.0.1.2", dead().leads(2), "still follow it"));
     }
 
@@ -106,7 +106,7 @@ class ReplaceRefusalsTest {
                         "no quorum",
                         "10.0.1.2",
                         dead().silent(3).reading(1, new EndpointView.NotCurrent("it cannot read from a quorum")),
-                        "No member can read from a quorum"),
+                        "The cluster has no quorum"),
                 no(
                         "blind",
                         "10.0.1.2",
@@ -138,16 +138,16 @@ class ReplaceRefusalsTest {
                         host -> host.isUnreached(
                                 HostView.Obstacle.NO_SUDO,
                                 "the login quorate may not use sudo on 10.0.1.2",
-                                "Install the sudoers file of the manual."),
+                                "Let quorate run sudo without a password there (a file in /etc/sudoers.d)."),
                         "may not use sudo"),
                 onHost(
                         "a foreign manager",
                         host -> host.owner = Optional.of(new HostView.Foreign("kubelet")),
-                        "the tools of kubelet"),
+                        "use the tool that set up this etcd"),
                 onHost(
                         "no unit",
                         host -> host.owner = Optional.of(new HostView.Nobody("no process and no unit of etcd")),
-                        "No unit on 10.0.1.2 owns etcd"),
+                        "No unit on 10.0.1.2 runs etcd"),
                 onHost("a masked unit", SceneHost::fenced, "is masked"),
                 onHost(
                         "a unit that cannot be masked",

@@ -105,7 +105,7 @@ class SimplerRemediesTest {
                 replacing(
                         "a majority beside its disks",
                         dead().host(1, SimplerRemediesTest::unmounted).host(3, SimplerRemediesTest::unmounted),
-                        "on 10.0.1.1 and 10.0.1.3 nothing is mounted"),
+                        "not mounted on 10.0.1.1 and 10.0.1.3"),
                 replacing(
                         "no quorum for want of disks",
                         dead().silent(3)

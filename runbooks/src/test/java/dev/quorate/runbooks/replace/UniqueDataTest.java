@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /// must never lose the third member's data.
 class UniqueDataTest {
     private static final String WHY =
-            "It has data that the cluster lacks: the healthy two hold revision 1, 10.0.1.1 has"
+            "10.0.1.1 has data that the cluster lacks: the healthy two hold revision 1, 10.0.1.1 has"
                     + " revision 298 (last written 01:32 UTC).";
     private static final String INSTEAD =
             "Do not start etcd there: `systemctl stop etcd2.service` ends its restarts. Ask `recover cluster from"
@@ -59,9 +59,8 @@ class UniqueDataTest {
         assertThat(new RunbookCall(new AddMember(), "add member node4 at 10.0.1.4", scene)
                         .refusal()
                         .why())
-                .isEqualTo(
-                        "It has data that the cluster lacks: the healthy three hold revision 1, 10.0.1.4 has revision"
-                                + " 298 (last written 01:32 UTC).");
+                .isEqualTo("10.0.1.4 has data that the cluster lacks: the healthy three hold revision 1, 10.0.1.4 has"
+                        + " revision 298 (last written 01:32 UTC).");
     }
 
     @Test

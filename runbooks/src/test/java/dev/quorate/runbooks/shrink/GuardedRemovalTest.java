@@ -33,8 +33,8 @@ class GuardedRemovalTest {
                 .isInstanceOfSatisfying(
                         Refusal.class,
                         refusal -> assertThat(refusal.why())
-                                .isEqualTo("It would remove a healthy voter while another one is down: 5 voters,"
-                                        + " 4 healthy, quorum 3, can lose 1."));
+                                .isEqualTo("That would remove a healthy voter while another one is down: 4 of 5 voters"
+                                        + " are healthy."));
     }
 
     @Test

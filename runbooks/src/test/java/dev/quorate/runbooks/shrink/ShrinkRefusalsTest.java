@@ -35,23 +35,23 @@ class ShrinkRefusalsTest {
     static Stream<Refused> cases() {
         return Stream.of(
                 no("an unknown word", "node9", SceneFactory.OLD.of(3), "No member has that"),
-                no("the only voter", "10.0.1.1", SceneFactory.OLD.of(1), "It is the only voter"),
+                no("the only voter", "10.0.1.1", SceneFactory.OLD.of(1), "is the only voter"),
                 no(
                         "a healthy one while another is down",
                         "10.0.1.3",
                         SceneFactory.OLD.of(5).silent(2),
-                        "It would remove a healthy voter"),
+                        "That would remove a healthy voter"),
                 no(
                         "a leader while another is down",
                         "10.0.1.1",
                         SceneFactory.OLD.of(5).silent(2),
-                        "It would remove a healthy voter"),
+                        "That would remove a healthy voter"),
                 no(
                         "one that nobody asked",
                         "10.0.1.5",
                         SceneFactory.OLD.of(5).silent(1).leads(2).unconfigured(5),
-                        "so it may be alive"),
-                no("one that others need", "10.0.1.3", SceneFactory.OLD.of(3).silent(2), "It would lose quorum"),
+                        "it may be alive"),
+                no("one that others need", "10.0.1.3", SceneFactory.OLD.of(3).silent(2), "would lose quorum"),
                 no(
                         "corrupt data",
                         "10.0.1.2",
@@ -74,7 +74,7 @@ class ShrinkRefusalsTest {
                 onHost(
                         "a foreign manager",
                         host -> host.owner = Optional.of(new HostView.Foreign("kubelet")),
-                        "the tools of kubelet"),
+                        "use the tool that set up this etcd"),
                 onHost(
                         "the log of another member",
                         host -> host.wal = Optional.of(new HostView.WalIdentity(Scene.id(9), Scene.CLUSTER)),

@@ -1,0 +1,54 @@
+package dev.quorate.core.question;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SameCauseTest {
+    @Test
+    void diagnose_and_health_name_the_other_hosts_that_need_the_cure() {
+        var seen = Scene.of(5)
+                .silent(2)
+                .silent(3)
+                .host(2, SameCauseTest::stop)
+                .host(3, SameCauseTest::stop)
+                .state();
+
+        assertThat(List.of(new Diagnose(), new Health()))
+                .allSatisfy(question -> assertThat(
+                                question.answer(Optional.empty(), seen).text())
+                        .contains(
+                                "Begin with 10.0.1.2. Afterwards, do the same for 10.0.1.3.",
+                                "Ask me:\n  start member 10.0.1.2"));
+    }
+
+    @Test
+    void a_cure_for_data_is_not_repeated_on_other_hosts() {
+        var all = List.of(ahead(Scene.address(1)), ahead(Scene.address(2)));
+
+        assertThat(FindingText.alsoNeededOn(all.getFirst(), all)).isEmpty();
+    }
+
+    private static void stop(SceneHost host) {
+        host.activeState = "inactive";
+        host.subState = "dead";
+        host.mainPid = 0;
+    }
+
+    private static Finding ahead(Address host) {
+        return new Code("ahead", Layer.DATA, Severity.CRITICAL, "", "", "")
+                .on(host, host + " has more data.")
+                .curedBy(new Cure.Command("Rebuild the cluster.", "recover cluster from " + host));
+    }
+}
