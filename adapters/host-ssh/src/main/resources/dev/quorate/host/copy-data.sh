@@ -15,7 +15,7 @@ copy() { # FOLDER UNUSED-FOLDER
   exec 9< "$directory"
   flock 9 || no "$directory could not be locked"
   if [ -e "$to" ] && [ -e "$sums" ]; then
-    fits "$to" "$sums" || no "$to does not fit its checksums; look at it and move both away"
+    fits "$to" "$sums" || no "$to does not match its checksums; look at it and move both away"
     echo "$to is there already"
     return
   fi
