@@ -18,7 +18,7 @@ final class FloodTest {
         try (var room = new OutboxBot()) {
             var plan = room.plan();
             for (var i = 0; i < 1_000; i++) {
-                room.hears(room.said("carol", "status", Manner.ADDRESSED));
+                room.hears(room.said("carol", "whoami", Manner.ADDRESSED));
             }
             room.reply("bob", "approve " + plan);
             room.awaits(RunState.DONE);
@@ -26,17 +26,18 @@ final class FloodTest {
             assertThat(word.text()).contains("more than 60 things at once").contains("Say it again more slowly");
             // The run may end before the last of the answers is written.
             room.await(() -> room.left().isEmpty()
-                    && room.outboxEntries().stream()
-                                    .filter(outboxEntry -> outboxEntry.notice() instanceof Notice.Timed)
-                                    .count()
-                            >= HEARD);
+                    && room.outboxEntries().stream().filter(FloodTest::isAnswer).count() >= HEARD);
             assertThat(room.outboxEntries().stream().filter(FloodTest::isCutOff))
                     .hasSize(1);
             assertThat(room.left()).isEmpty();
-            assertThat(room.outboxEntries().stream()
-                            .filter(outboxEntry -> outboxEntry.notice() instanceof Notice.Timed))
+            assertThat(room.outboxEntries().stream().filter(FloodTest::isAnswer))
                     .hasSize(HEARD);
         }
+    }
+
+    private static boolean isAnswer(Outgoing outboxEntry) {
+        return outboxEntry.notice() instanceof Notice.Answered answer
+                && answer.text().contains(" is carol");
     }
 
     private static boolean isCutOff(Outgoing outboxEntry) {

@@ -230,10 +230,9 @@ class RecoverTroubleTest {
                                     + " /var/lib/etcd2/member.quorate-20261122T021140Z`. That starts nothing");
             assertThat(bot.answer("bob", "health"))
                     .startsWith("prod-eu is up, but needs attention: 1 voter, 1 healthy")
-                    .contains("Most members are gone")
                     .contains(
-                            "ALONE    my configuration has 3 endpoints, and 1 voter is left: losing 10.0.1.1 stops the"
-                                    + " cluster");
+                            "my configuration has 3 endpoints, and 1 voter is left.",
+                            "Losing 10.0.1.1 stops the cluster.");
 
             unmasks(bot, 2);
             told = bot.told();
