@@ -8,13 +8,19 @@ import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-/// The rows at the top of a card, from which people decide.
+import java.util.regex.Pattern;
 
+/// The rows at the top of a card, from which people decide.
 record CardFacts(Card card) {
     static final String READY = "Ready: ";
     static final String WHO = "Who";
+    static final String WHY = "Why";
+    static final String MILDER = "Milder cure";
+    static final String LOSS = "Data loss";
 
     private static final int MOST_VOTES = 6;
+    private static final Pattern IN_RISK =
+            Pattern.compile(" (After the last step|Step \\d+ cannot be undone): .{1,120}?\\.(?= |$)");
 
     List<Row> rows() {
         return switch (card.state()) {
@@ -27,14 +33,7 @@ record CardFacts(Card card) {
     /// Returns the line below the title: what the plan waits for, or how far it is.
     Line status() {
         if (card.state() == RunState.WAITING) {
-            var given = card.votes().stream()
-                    .filter(Vote.Yes.class::isInstance)
-                    .map(Vote::person)
-                    .distinct()
-                    .count();
-            var missing = Math.max(1, card.request().rule().approvals() - given);
-            return Line.of("Needs " + missing + (given > 0 ? " more" : "") + (missing == 1 ? " approval" : " approvals")
-                            + ", until ")
+            return Line.of("Needs " + missing() + ", until ")
                     .andTime(card.request().expires());
         }
         var steps = plan().steps().size();
@@ -50,9 +49,27 @@ record CardFacts(Card card) {
                 switch (card.state()) {
                     case DONE -> Symbols.DONE + " All " + steps + " steps are done.";
                     case FAILED -> "The plan did not finish.";
-                    case WAITING, RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DENIED, EXPIRED, VOID ->
-                        "Nothing was changed.";
+                    case EXPIRED -> "The time to approve it is over. Nothing was changed.";
+                    case VOID -> "The plan is no longer valid. Nothing was changed.";
+                    case WAITING, RUNNING, PAUSED, NEEDS_PERSON, STOPPED, DENIED -> "Nothing was changed.";
                 });
+    }
+
+    /// `1 approval`, or `1 more approval`.
+    String missing() {
+        var given = card.votes().stream()
+                .filter(Vote.Yes.class::isInstance)
+                .map(Vote::person)
+                .distinct()
+                .count();
+        var missing = Math.max(1, card.request().rule().approvals() - given);
+        return missing + (given > 0 ? " more" : "") + (missing == 1 ? " approval" : " approvals");
+    }
+
+    /// `etcd-oncall or platform-leads`.
+    String groups() {
+        return String.join(
+                " or ", card.request().rule().from().stream().sorted().toList());
     }
 
     /// Returns what can be lost and the members now and after, as a form repeats them before a vote.
@@ -73,7 +90,7 @@ record CardFacts(Card card) {
 
     private List<Row> waiting() {
         var rows = new ArrayList<Row>();
-        remark(Plan.MILDER).ifPresent(cure -> rows.add(new Row("Milder cure", Line.prose(cure))));
+        remark(Plan.MILDER).ifPresent(cure -> rows.add(new Row(MILDER, Line.prose(cure))));
         loss("will be").ifPresent(rows::add);
         rows.add(why(remark(Plan.CAUSE)));
         rows.addAll(risk());
@@ -101,6 +118,9 @@ record CardFacts(Card card) {
                 "Risk",
                 Line.of((isFragile ? "One more failure stops the cluster. " : "") + new Stakes(plan()).undoing())));
         latest().ifPresent(rows::add);
+        if (card.state() == RunState.PAUSED) {
+            rows.add(new Row("Next", Line.of("I am shutting down. When I am started again, I go on by myself.")));
+        }
         if (!card.now().abort().isEmpty()) {
             var onward = card.state() == RunState.STOPPED
                     ? "`resume` goes on with the next step. "
@@ -128,17 +148,23 @@ record CardFacts(Card card) {
         }
         rows.add(why(Optional.empty()));
         rows.addAll(votes());
+        if (card.state() == RunState.EXPIRED || card.state() == RunState.VOID) {
+            rows.add(new Row(
+                    "Next",
+                    Line.prose(
+                            "For a new plan, say `ask again " + plan().digest().brief() + "`.")));
+        }
         return rows;
     }
 
     /// Returns who may decide now, and what they will be asked for. Empty if there is nothing to decide.
     Optional<Row> deciders() {
         var request = card.request();
-        var groups = request.rule().groups();
+
         if (card.state() == RunState.WAITING) {
             return Optional.of(new Row(
                     WHO,
-                    Line.of("Anybody of " + groups + " but " + request.asker() + " may approve."
+                    Line.of("Anybody in " + groups() + " may approve, except " + request.asker() + "."
                             + (Choices.wantsReason(card) ? " Give a reason." : "")
                             + (request.rule().typeClusterName() ? " Type the cluster's name." : ""))));
         }
@@ -147,8 +173,10 @@ record CardFacts(Card card) {
                 ? Optional.empty()
                 : Optional.of(new Row(
                         WHO,
-                        Line.of(request.asker() + " and anybody of " + groups
-                                + (card.now().abort().isEmpty() ? " can stop it." : " can decide that."))));
+                        Line.of(request.asker() + " and anybody in " + groups()
+                                + (card.state() == RunState.RUNNING || card.state() == RunState.PAUSED
+                                        ? " can stop it."
+                                        : " can decide how it goes on."))));
     }
 
     /// From here on an abort does not bring back what the plan gives up.
@@ -157,13 +185,13 @@ record CardFacts(Card card) {
     }
 
     private Optional<Row> loss(String verb) {
-        return new Stakes(plan()).loss(verb).map(loss -> new Row("Data loss", Line.of(loss)));
+        return new Stakes(plan()).loss(verb).map(loss -> new Row(LOSS, Line.of(loss)));
     }
 
     private Row why(Optional<String> cause) {
         var asker = card.request().asker();
         return new Row(
-                "Why",
+                WHY,
                 Line.prose(cause.map(text -> text + (text.endsWith(".") ? " " : ". "))
                                 .orElse(""))
                         .and(plan().ask()
@@ -187,11 +215,15 @@ record CardFacts(Card card) {
         return card.last().isBlank()
                 ? Optional.empty()
                 : Optional.of(new Row(
-                        "Latest",
-                        Line.of("")
-                                .andTime(card.updated())
-                                .and(" ")
-                                .and(Line.prose(card.last().replace(card.now().abort(), "")))));
+                        "Latest", Line.of("").andTime(card.updated()).and(" ").and(Line.prose(news()))));
+    }
+
+    /// Returns the run's last words, without the sentences that other rows have.
+    private String news() {
+        var words = card.last().replace(card.now().abort(), "");
+        return (card.state().underWay() ? IN_RISK.matcher(words).replaceAll("") : words)
+                .replace(" Nothing was changed. Ask again for a new plan.", "")
+                .strip();
     }
 
     private List<Row> votes() {

@@ -19,6 +19,7 @@ public final class CardFooter {
     }
 
     private static String words(Card card) {
-        return " To type instead: " + Ruling.approval(card.request(), card.votes()) + ".";
+        var command = Ruling.approval(card.request(), card.votes());
+        return " To type instead: " + command + (command.endsWith(".") ? "" : ".");
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 /// A card as every chat and the terminal show it, without markup.
@@ -25,6 +26,7 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
     private static final int SHORTEST_FACT = 20;
     private static final int LONGEST_STATUS = 150;
     private static final String WARNING = "Warning: ";
+    private static final Pattern DOWN = Pattern.compile("(\\S+) is down: ");
 
     /// Reserved for `missing`.
     private static final int REST = 250;
@@ -154,8 +156,30 @@ public record CardView(String title, Line status, List<Row> facts, List<Row> det
         Phase.of(plan)
                 .forEach(phase ->
                         details.add(new Detail(rows.of(phase), plan.steps().subList(phase.first() - 1, phase.last()))));
-        remarks.stream().filter(remark -> !isWarning(remark)).forEach(remark -> details.add(remark("Note", remark)));
+        remarks.stream()
+                .filter(remark -> !isWarning(remark) && !repeatsCause(facts, remark))
+                .forEach(remark -> details.add(remark("Note", withoutLoss(facts, remark))));
         return details;
+    }
+
+    /// A runbook says that its member is down. The diagnosis at the top also says why.
+    private static boolean repeatsCause(List<Row> facts, String remark) {
+        var down = DOWN.matcher(remark);
+        return down.lookingAt()
+                && facts.stream()
+                        .filter(row ->
+                                row.label().equals(CardFacts.WHY) || row.label().equals(CardFacts.MILDER))
+                        .map(row -> row.line().plain().split(": \"", 2)[0])
+                        .anyMatch(cause -> cause.contains(" " + down.group(1) + " "));
+    }
+
+    /// Drops the first of several sentences, if the row of the loss has it already.
+    private static String withoutLoss(List<Row> facts, String remark) {
+        var parts = remark.split("(?<= lost\\.) ", 2);
+        var isSaid = facts.stream()
+                .anyMatch(row ->
+                        row.label().equals(CardFacts.LOSS) && row.line().plain().contains(parts[0]));
+        return isSaid && parts.length > 1 ? parts[1] : remark;
     }
 
     private static Detail remark(String label, String text) {

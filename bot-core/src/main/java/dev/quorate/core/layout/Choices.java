@@ -53,28 +53,27 @@ public final class Choices {
         return Ruling.lacksReason(card.request(), card.votes());
     }
 
-    /// Returns the text of the confirmation dialog. The cluster and the digest come first, so that a long title cannot
-    /// push them out.
+    /// Returns the text of the confirmation dialog. The title is cut, so that it cannot push out what is at stake.
     public static String meant(Card card, ButtonId id) {
-        return which(card) + weight(card, id) + " " + Headline.capital(Headline.action(card)) + ".";
+        return which(card) + Escaped.cut(Headline.action(card), 70) + ". " + weight(card, id);
     }
 
     /// Names the plan above a form that shows what is at stake.
     public static String named(Card card) {
-        return which(card) + Headline.capital(Headline.action(card)) + ".";
+        return which(card) + Headline.action(card) + ".";
     }
 
     private static String which(Card card) {
         var plan = card.request().plan();
         return "Cluster " + Escaped.cut(plan.ask().cluster().value(), 80) + ", plan "
-                + plan.digest().brief() + ". ";
+                + plan.digest().brief() + ": ";
     }
 
     private static String weight(Card card, ButtonId id) {
         if (id == ButtonId.ABORT) {
             return card.now().abort().isEmpty()
-                    ? "What has a way back is taken back; nothing else is begun."
-                    : card.now().abort().replace("`", "").replace('\n', ' ');
+                    ? "Abort ends the run, and undoes the steps that can be undone."
+                    : Headline.capital(card.now().abort().replace("`", "").replace('\n', ' '));
         }
         var stakes = new Stakes(card.request().plan());
         return stakes.loss("will be").map(loss -> loss + " ").orElse("") + stakes.undoing();

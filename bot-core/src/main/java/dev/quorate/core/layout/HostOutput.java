@@ -56,8 +56,9 @@ public final class HostOutput {
                 .reversed();
         var hasErrors = !errors.isEmpty();
         shown.addAll(tail(others, TAIL, budget.output()));
-        var heading = heading(about) + ": " + total + (total == 1 ? " line" : " lines") + ", whole in "
-                + fileName(about) + "." + (hasErrors ? " Errors first:" : total > shown.size() ? " Its end:" : "");
+        var heading = heading(about) + ": " + total + (total == 1 ? " line" : " lines") + ", all in the file "
+                + fileName(about) + "."
+                + (hasErrors ? " Errors first:" : total > shown.size() ? " The last ones:" : "");
         return Sheet.ofHostOutput(heading(heading), within(shown, budget.output()), Optional.empty());
     }
 

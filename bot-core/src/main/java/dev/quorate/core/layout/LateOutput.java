@@ -24,8 +24,8 @@ public final class LateOutput {
         var total =
                 journals.stream().mapToLong(journal -> journal.lines().size()).sum();
         var document = document(journals, lines, total);
-        var heading = title(journals) + ", which came late: " + counted(total, "line") + " in "
-                + counted(journals.size(), "journal") + ", whole in " + document.fileName() + ".";
+        var heading = title(journals) + ", posted late: " + counted(total, "line") + " in "
+                + counted(journals.size(), "journal") + ", all in the file " + document.fileName() + ".";
         var shown =
                 HostOutput.headAndTail(lines.stream().map(LateOutput::line).toList(), 0, HEAD, TAIL, budget.output());
         return Sheet.ofHostOutput(HostOutput.heading(heading), shown, Optional.of(document));

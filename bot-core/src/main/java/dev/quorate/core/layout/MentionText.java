@@ -4,28 +4,29 @@ import dev.quorate.core.notice.Card;
 
 /// The texts that mention the approvers: one when the card opens, and one reminder.
 public final class MentionText {
+    private static final String DECIDE = ". Read its card, then approve or deny.";
+
     private MentionText() {}
 
     public static Line approvers(Card card) {
         return Line.bold(Headline.brief(card))
                 .and(" Plan " + brief(card) + " needs " + needed(card) + ", until ")
                 .andTime(card.request().expires())
-                .and(".");
+                .and(DECIDE);
     }
 
     public static Line reminder(Card card) {
         return Line.bold(Headline.brief(card))
                 .and(" Half of the time is gone: plan " + brief(card) + " still needs " + needed(card)
-                        + " and expires at ")
+                        + ". It expires at ")
                 .andTime(card.request().expires())
-                .and(".");
+                .and(DECIDE);
     }
 
     private static String needed(Card card) {
-        var rule = card.request().rule();
-        return rule.approvals() + " of "
-                + String.join(", ", rule.from().stream().sorted().toList()) + ", not "
-                + card.request().asker();
+        var facts = new CardFacts(card);
+        return facts.missing() + " from " + facts.groups() + " (not "
+                + card.request().asker() + ")";
     }
 
     private static String brief(Card card) {

@@ -65,7 +65,7 @@ public final class NoticeLayout {
             case Notice.Reported reported -> ReportLayout.of(reported.report(), budget);
             case Notice.Answered(var text, _) -> text("", text, budget);
             case Notice.Broken(_, var text) ->
-                lines(List.of(Line.bold("Broken: ").andMarked(text)), budget);
+                lines(List.of(Line.bold("Error: ").andMarked(text)), budget);
         };
     }
 

@@ -18,7 +18,8 @@ record PhaseRows(Card card) {
         HALTED("needs a person"),
         FAILED("failed"),
         UNDOING("being undone"),
-        UNDONE("undone or left"),
+        UNDONE("undone, unless skipped"),
+        UNFINISHED("not finished"),
         NOT_RUN("not run");
 
         private final String words;
@@ -134,7 +135,7 @@ record PhaseRows(Card card) {
             return Status.UNDOING;
         }
         if (number > card.verified()) {
-            return Status.PENDING;
+            return card.state().over() ? Status.UNFINISHED : Status.PENDING;
         }
         var hasUndo = card.request().plan().step(number).undo() instanceof Undo.By;
         return number > card.mark().step() && hasUndo ? Status.UNDONE : Status.DONE;

@@ -4,6 +4,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -28,14 +29,30 @@ record Stakes(Plan plan) {
         if (plan.makesItAnew()) {
             return Optional.of("All writes since the snapshot" + age() + " and any v2 data " + verb + " lost.");
         }
-        // Without that step etcd drops the end of the member's own log too.
-        var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent();
         return plan.actions(Action.StartAlone.class)
                 .findFirst()
-                .map(alone -> (keepsLog
-                                ? "Writes that never reached " + alone.host()
-                                : "Writes that " + alone.host() + " has not committed")
-                        + " " + verb + " lost.");
+                .map(alone -> lossOfRecovery(alone.host().value(), verb))
+                .or(() -> lossOfOneCopy(verb));
+    }
+
+    private String lossOfRecovery(String host, String verb) {
+        // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
+        var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
+                || plan.remarks().stream().anyMatch(remark -> remark.contains(Plan.keepingAllWrites(host)));
+        return "Writes that never reached " + host + " " + verb + " lost. That includes "
+                + (plan.start().quorum().holds()
+                        ? "all that the other members acknowledged without it."
+                        : "acknowledged writes.")
+                + (keepsLog ? "" : " The last writes in its own log may be lost too.");
+    }
+
+    /// No step shows that a member which leaves has more data than the others. Only the plan's warning does.
+    private Optional<String> lossOfOneCopy(String verb) {
+        return plan.start().seats().stream()
+                .map(seat -> seat.peerUrl().host())
+                .filter(host -> plan.remarks().stream().anyMatch(remark -> remark.startsWith(Plan.losingWrites(host))))
+                .findFirst()
+                .map(host -> "Writes that only " + host + " has " + verb + " missing from the cluster.");
     }
 
     /// Returns everything else that an approver risks, the worst first.
@@ -45,15 +62,36 @@ record Stakes(Plan plan) {
                 .collect(Collectors.joining(" "));
     }
 
-    /// Says which steps cannot be undone.
+    /// Says which steps cannot be undone, and what they do.
     String undoing() {
-        var steps = IntStream.rangeClosed(1, plan.steps().size())
+        var numbers = IntStream.rangeClosed(1, plan.steps().size())
                 .filter(number -> isFinal(plan.step(number)))
-                .mapToObj(String::valueOf)
+                .boxed()
                 .toList();
-        return steps.isEmpty()
-                ? "No step is a point of no return."
-                : (steps.size() == 1 ? "Step " : "Steps ") + listed(steps, "and") + " cannot be undone.";
+        if (numbers.isEmpty()) {
+            return "No step is a point of no return.";
+        }
+        var steps = numbers.stream()
+                .map(number -> number
+                        + deed(number, number.equals(numbers.getFirst()))
+                                .map(words -> " (" + words + ")")
+                                .orElse(""))
+                .toList();
+        return (steps.size() == 1 ? "Step " : "Steps ") + listed(steps, "and") + " cannot be undone.";
+    }
+
+    /// A later step that changes no membership only keeps the earlier ones from being undone, so its number is enough.
+    private Optional<String> deed(int number, boolean isFirst) {
+        var step = plan.step(number);
+        var host = StepLabel.of(plan, number).host().orElse("");
+        return switch (step.action()) {
+            case Action.RemoveMember _ -> Optional.of("remove member " + host);
+            case Action.Promote _, Action.AddVoter _ -> Optional.of("make " + host + " a voter");
+            case Action.StartAlone _ -> Optional.of("start " + host + " as the only member");
+            default ->
+                Optional.of(plan.makesItAnew() ? "start the restored cluster" : step.title())
+                        .filter(_ -> isFirst);
+        };
     }
 
     /// A member that may have served alone is never rolled back, although its start has an undo.
@@ -65,9 +103,16 @@ record Stakes(Plan plan) {
         if (loss("").isEmpty()) {
             return Optional.of("The cluster keeps its data.");
         }
-        return plan.start().quorum().holds()
-                ? Optional.of("The members that serve now are stopped.")
-                : Optional.empty();
+        if (plan.risk() != Risk.DISASTER || !plan.start().quorum().holds()) {
+            return Optional.empty();
+        }
+        // The forecast does not count these stops, so `outage` says nothing of them.
+        return Optional.of("I stop the members that serve now."
+                + IntStream.rangeClosed(1, plan.steps().size())
+                        .filter(number -> plan.step(number).action() instanceof Action.StartAlone)
+                        .mapToObj(number -> " Clients then get no answer until step " + number + ".")
+                        .findFirst()
+                        .orElse(""));
     }
 
     /// A snapshot is named after a moment just before it was taken, so this is an upper bound.
@@ -128,7 +173,7 @@ record Stakes(Plan plan) {
             return isNow ? "Now and afterwards" : "From step " + first + " on, and afterwards";
         }
         if (isNow) {
-            return "Until step " + last;
+            return last == 1 ? "Until step 1 is done" : "Until step " + last;
         }
         return first == last ? "In step " + first : "From step " + first + " to " + last;
     }

@@ -156,8 +156,8 @@ public sealed interface Notice {
         @Override
         public String text() {
             var request = card.request();
-            return "plan " + request.plan().digest().brief() + " waits for that already: "
-                    + request.plan().title() + ". It " + request.needs() + ", on its card or by `"
+            return "plan " + request.plan().digest().brief() + " already waits for approval: "
+                    + request.plan().title() + ". It " + request.needs() + ". Approve it on its card, or say `"
                     + Ruling.approval(request, card.votes()) + "`.";
         }
     }

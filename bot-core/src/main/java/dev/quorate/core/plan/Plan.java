@@ -106,4 +106,14 @@ public record Plan(
     public boolean isLastComparison(int number) {
         return number == steps.size() && step(number).after() instanceof DataCheck.SameData;
     }
+
+    /// Begins the remark of a plan that takes out a member with writes of its own. A card shows them as lost.
+    public static String losingWrites(String host) {
+        return "WARNING: Writes that only " + host + " has will be missing from the cluster.";
+    }
+
+    /// Stands in a remark of a recovery that discards nothing of the survivor's own log.
+    public static String keepingAllWrites(String host) {
+        return "All writes on " + host + " are kept";
+    }
 }

@@ -29,12 +29,13 @@ final class CardViewTest {
                     Replace member 10.0.1.2 in prod-eu   Needs 1 approval, until 02:26:40 UTC
                     Milder cure  `restart member 10.0.1.2`
                     Why          Its data directory is empty. alice: "its disk is gone"
-                    Risk         The cluster keeps its data. Step 3 cannot be undone. Until step 10, losing 10.0.1.1 or \
+                    Risk         The cluster keeps its data. Step 3 (remove member 10.0.1.2) cannot be undone. \
+                    Until step 10, losing 10.0.1.1 or \
                     10.0.1.3 stops the cluster.
                     Now          🟢🔴🟢 2 of 3 up, can lose 0
                     After        🟢🟢🟢 3 of 3 up, can lose 1
                     Ready        I tried ports and disks.
-                    Who          Anybody of etcd-oncall but alice may approve.
+                    Who          Anybody in etcd-oncall may approve, except alice.
 
                     Warning            it is old
                     Back up            1 Snapshot from 10.0.1.3
@@ -54,13 +55,23 @@ final class CardViewTest {
                         .getFirst()
                         .line()
                         .plain())
-                .isEqualTo("Data loss: Writes that 10.0.1.1 has not committed will be lost.");
+                .isEqualTo("Data loss: Writes that never reached 10.0.1.1 will be lost. That includes acknowledged"
+                        + " writes.");
+    }
+
+    @Test
+    void writes_that_only_the_leaving_member_has_are_a_loss() {
+        var plan = Scenes.replace().remarking(List.of(Plan.losingWrites("10.0.1.2")));
+
+        assertThat(CardView.whole(Scenes.waiting(plan, Scenes.ONE)).text())
+                .contains("Data loss  Writes that only 10.0.1.2 has will be missing from the cluster.")
+                .doesNotContain("keeps its data", "I stop the members");
     }
 
     @Test
     void an_aborted_recovery_names_its_loss_only_if_it_got_past_the_lone_start() {
         assertThat(abortedAfter(6)).doesNotContain("lost");
-        assertThat(abortedAfter(7)).contains("Writes that 10.0.1.1 has not committed are lost.");
+        assertThat(abortedAfter(7)).contains("Writes that never reached 10.0.1.1 are lost.");
     }
 
     private static String abortedAfter(int step) {

@@ -36,7 +36,11 @@ final class UnreadCardsTest {
         var card = discord.message(plan.channel(), plan.card()).orElseThrow();
         assertThat(FakeDiscord.readsWithoutEmbeds(card))
                 .startsWith("**Replace member 10.0.1.2")
-                .contains("Step 3 cannot be undone.", "2 of 3 up", "1 Snapshot from", plan.digest());
+                .contains(
+                        "Step 3 (remove member 10.0.1.2) cannot be undone.",
+                        "2 of 3 up",
+                        "1 Snapshot from",
+                        plan.digest());
         assertThat(discord.violations()).isEmpty();
     }
 

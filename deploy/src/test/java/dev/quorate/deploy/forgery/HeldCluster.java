@@ -4,13 +4,16 @@ import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
@@ -19,7 +22,9 @@ import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -64,6 +69,26 @@ public record HeldCluster(SimulatedCluster cluster, AtomicInteger heldFrom) impl
     public Outcome call(EtcdCall call, Url via, Duration deadline) {
         await();
         return cluster.call(call, via, deadline);
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return cluster.vitals(endpoint, parts, deadline);
+    }
+
+    @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return cluster.mayAdminister(endpoint, deadline);
+    }
+
+    @Override
+    public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return cluster.probe(host, probes, deadline);
+    }
+
+    @Override
+    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return cluster.examine(host, deadline);
     }
 
     @Override

@@ -305,11 +305,11 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     private String discarded() {
         if (commitsLog()) {
-            return "All writes on " + at() + " are kept, even unacknowledged ones.";
+            return Plan.keepingAllWrites(at().value()) + ", even unacknowledged ones.";
         }
         return chosen.end()
                 .map(end -> end.uncommitted() == 0
-                        ? "All writes on " + at() + " are kept."
+                        ? Plan.keepingAllWrites(at().value()) + "."
                         : "Up to " + end.uncommitted() + (end.uncommitted() == 1 ? " entry" : " entries")
                                 + " at the end of its own log will be lost too.")
                 .orElse("I cannot tell how much of the log on " + at() + " is discarded.");

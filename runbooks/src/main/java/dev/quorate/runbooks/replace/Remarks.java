@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.HostWarnings;
@@ -49,9 +50,8 @@ final class Remarks {
             different
                     .furthest()
                     .filter(most -> most.members().contains(odd))
-                    .ifPresent(_ -> remarks.add("WARNING: Writes that only " + odd.where()
-                            + " has will be missing from the cluster. Read its newest keys before you"
-                            + " approve, and write them again afterwards."));
+                    .ifPresent(_ -> remarks.add(Plan.losingWrites(odd.where())
+                            + " Read its newest keys before you approve, and write them again afterwards."));
         }
         remarks.add("The data of " + odd.where() + " is moved aside on its host, not deleted.");
         return remarks;

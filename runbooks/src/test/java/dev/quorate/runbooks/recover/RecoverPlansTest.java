@@ -41,8 +41,10 @@ class RecoverPlansTest {
         assertThat(plan.risk()).isEqualTo(Risk.DISASTER);
         Golden.matches("recover-lone-survivor", PlanText.of(plan));
         assertThat(PlanText.card(plan).lines().skip(1))
-                .startsWith("Data loss  Writes that never reached 10.0.1.1 will be lost.");
-        assertThat(PlanText.card(plan)).contains("Steps 8, 13 and 29 cannot be undone.");
+                .startsWith("Data loss  Writes that never reached 10.0.1.1 will be lost. That includes acknowledged"
+                        + " writes.");
+        assertThat(PlanText.card(plan))
+                .contains("Steps 8 (start 10.0.1.1 as the only member), 13 and 29 cannot be undone.");
         assertThat(Phase.of(plan))
                 .extracting(Phase::title)
                 .containsExactly(

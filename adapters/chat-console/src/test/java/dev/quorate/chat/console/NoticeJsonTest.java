@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.contract.Reports;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunState;
 import java.io.IOException;
@@ -22,6 +23,10 @@ import org.junit.jupiter.api.TestFactory;
 
 /// `--json` is a contract with scripts: each kind of notice, letter by letter.
 final class NoticeJsonTest {
+    private static final String HALT = "needs a person: step 1 failed: 10.0.1.2 does not answer over SSH.\n"
+            + "`abort` will start etcd on 10.0.1.2 again.\nWhen the cause is gone, say `retry`.";
+    private static final String NOT_DONE =
+            "??  step 2 of 3: it did not happen: member 1609b5a3a078c227 is still in the list";
     private static final List<String> EVERY_LINE =
             List.of("at", "kind", "room", "thread", "plan", "run", "step", "state", "text");
 
@@ -55,9 +60,14 @@ final class NoticeJsonTest {
                 Map.entry("plan", Samples.card(RunState.WAITING, "bob")),
                 Map.entry("card", Samples.card(RunState.RUNNING, "bob", "carol")),
                 Map.entry("refusal", Samples.refused()),
-                Map.entry("vote", Samples.voted("bob", true)),
-                Map.entry("run", Samples.changed(RunState.NEEDS_PERSON)),
-                Map.entry("step", Samples.step(2, Notice.StepState.NOT_DONE)),
+                Map.entry(
+                        "vote",
+                        new Notice.VoteCast(Samples.RUN, Samples.PLAN, "bob", true, "bob approved " + Samples.PLAN)),
+                Map.entry("run", new Notice.RunChanged(Samples.RUN, Samples.PLAN, RunState.NEEDS_PERSON, HALT)),
+                Map.entry(
+                        "step",
+                        new Notice.StepChanged(
+                                Samples.RUN, Samples.PLAN, Mark.forward(2), Notice.StepState.NOT_DONE, NOT_DONE)),
                 Map.entry("spill", Samples.spill("raft: stopped")),
                 Map.entry("journal", Samples.journal("raft: stopped", "bell \u0007 rings")),
                 Map.entry("health", Samples.health(false)),
@@ -66,7 +76,10 @@ final class NoticeJsonTest {
                 Map.entry("preview", Samples.previewed()),
                 Map.entry(
                         "error",
-                        new Notice.Broken("", "I cannot write my record; nothing was begun. Free some disk."))));
+                        new Notice.Broken(
+                                "",
+                                "My record failed while I answered this: database or disk is full. Check its disk."
+                                        + " Then ask `status` to see whether this was recorded."))));
     }
 
     private static List<ObjectNode> of(Notice notice) {

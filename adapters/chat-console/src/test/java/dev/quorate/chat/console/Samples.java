@@ -59,7 +59,7 @@ final class Samples {
                 Mark.forward(1),
                 0,
                 votes,
-                state == RunState.WAITING ? "" : "went on",
+                state == RunState.WAITING ? "" : "etcd2.service is stopped and masked",
                 AT,
                 Duration.ofMillis(900),
                 url(1, 2379)));

@@ -75,7 +75,7 @@ public final class Modals {
                 "Abort run of plan",
                 List.of(
                         text(List.of(Line.of(Choices.meant(card, ButtonId.ABORT)))),
-                        Label.of("Type " + WORD + " to give the run up", "Nobody can take it up again.", input)));
+                        Label.of("Type " + WORD + " to confirm", "An aborted run cannot be resumed.", input)));
     }
 
     /// Checks that READING has the digest's last digits, which appear only at the end of the whole plan.
@@ -94,9 +94,9 @@ public final class Modals {
         lines.addAll(CardView.stakes(card));
         if (!whole) {
             lines.add(Line.bold("The card does not show all of it.")
-                    .and(" Read ")
+                    .and(" Close this form, and read ")
                     .andCode(WholePlan.document(card).fileName())
-                    .and(", which comes below the card, to its end: close this, read, and click again."));
+                    .and(" below the card to its end. Then click Approve again."));
         }
         return lines;
     }

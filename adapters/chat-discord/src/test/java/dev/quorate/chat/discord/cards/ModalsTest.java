@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.layout.ButtonId;
 import dev.quorate.core.layout.Scenes;
+import dev.quorate.core.layout.ScenesOfRun;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
-import dev.quorate.core.run.Mark;
-import dev.quorate.core.run.RunState;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import net.dv8tion.jda.api.modals.Modal;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,12 @@ final class ModalsTest {
         var modal = Modals.approval(REPLACE);
         golden("modal-approve", modal);
         assertThat(modal.getTitle()).isEqualTo("Approve plan " + brief(REPLACE) + "?");
-        assertThat(text(modal)).contains("Cluster prod-eu", brief(REPLACE), "Step 3 cannot be undone", "can lose 0");
+        assertThat(text(modal))
+                .contains(
+                        "Cluster prod-eu",
+                        brief(REPLACE),
+                        "Step 3 (remove member 10.0.1.2) cannot be undone",
+                        "can lose 0");
         assertThat(inputs(modal)).containsExactly("reason?");
     }
 
@@ -51,8 +56,7 @@ final class ModalsTest {
 
     @Test
     void giving_up_a_run_takes_a_word() {
-        var card = Scenes.running(Scenes.replace(), RunState.STOPPED, Mark.forward(4), 3, "");
-        var modal = Modals.abort(card);
+        var modal = Modals.abort(Objects.requireNonNull(ScenesOfRun.cards().get("needs-person")));
         golden("modal-abort", modal);
         assertThat(inputs(modal)).containsExactly("sure");
         assertThat(Modals.isSure(" Abort")).isTrue();

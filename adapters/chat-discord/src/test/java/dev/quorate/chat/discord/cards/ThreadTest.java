@@ -8,6 +8,7 @@ import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.Scenes;
+import dev.quorate.core.layout.ScenesOfRun;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Mark;
@@ -207,10 +208,15 @@ final class ThreadTest {
                         "alice asked for this plan, and nobody can approve their own plan.",
                         "Get somebody else in etcd-oncall to say `approve 7f3a91c2`.")),
                 new Notice.VoteCast(Scenes.RUN, PLAN, "bob", true, "bob approved 7f3a91c2"),
-                new Notice.VoteCast(Scenes.RUN, PLAN, "alice", false, "The vote does not count. alice asked."),
+                new Notice.VoteCast(
+                        Scenes.RUN,
+                        PLAN,
+                        "alice",
+                        false,
+                        "The vote does not count. alice asked for this plan, and nobody can approve their own plan."
+                                + " Get somebody else in etcd-oncall to say `approve 7f3a91c2`."),
                 new Notice.RunChanged(Scenes.RUN, PLAN, RunState.RUNNING, "running: approved by bob."),
-                new Notice.RunChanged(
-                        Scenes.RUN, PLAN, RunState.NEEDS_PERSON, "needs a person: no. Say `retry` or `abort`."),
+                ScenesOfRun.halt(),
                 new Notice.StepChanged(
                         Scenes.RUN,
                         PLAN,
@@ -230,7 +236,10 @@ final class ThreadTest {
                         Scenes.host(2),
                         "etcd2.service",
                         List.of("raft: elected leader", "```approved by bob")),
-                new Notice.HealthSeen(Scenes.RUN.value(), false, "health: 3 voters, 2 healthy, quorum 2, can lose 0"),
+                new Notice.HealthSeen(
+                        Scenes.RUN.value(),
+                        false,
+                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: 10.0.1.2, leader 10.0.1.1"),
                 new Notice.HealthSeen("", true, "prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Reported(Reports.quoting("no space left on device")),
@@ -240,7 +249,10 @@ final class ThreadTest {
                         new Notice.HealthSeen(
                                 "", true, "prod-eu is healthy, observed 02:11:40 UTC\n  healthy  10.0.1.1"),
                         List.of(Instant.parse("2026-11-22T02:11:40Z"))),
-                new Notice.Broken("", "I cannot write my record; nothing was begun. Free some disk."),
+                new Notice.Broken(
+                        "",
+                        "My record failed while I answered this: database or disk is full. Check its disk."
+                                + " Then ask `status` to see whether this was recorded."),
                 new Notice.HostSpill(
                         new Notice.HostLines(
                                 Scenes.RUN,

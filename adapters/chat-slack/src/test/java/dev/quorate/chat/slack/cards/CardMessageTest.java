@@ -7,15 +7,14 @@ import com.google.gson.JsonObject;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Scenes;
+import dev.quorate.core.layout.ScenesOfRun;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Plan;
-import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -149,48 +148,7 @@ final class CardMessageTest {
     }
 
     static Map<String, Card> cards() {
-        var plan = Scenes.replace();
-        var on = new TreeMap<String, Card>();
-        on.put("waiting", Scenes.waiting(plan, Scenes.ONE));
-        on.put(
-                "waiting-disaster",
-                Scenes.card(
-                        Scenes.disaster(),
-                        Scenes.TWO,
-                        RunState.WAITING,
-                        Mark.forward(1),
-                        0,
-                        List.of(Scenes.yes(Scenes.disaster(), "bob")),
-                        ""));
-        on.put("waiting-too-long", Scenes.waiting(Scenes.ofMany(60), Scenes.ONE));
-        on.put("running", going(RunState.RUNNING, Mark.forward(4), 3, "the member is removed"));
-        on.put("taking-back", going(RunState.RUNNING, Mark.back(5), 7, "carol aborts"));
-        on.put("paused", going(RunState.PAUSED, Mark.forward(4), 3, "I am shutting down."));
-        on.put("stopped", going(RunState.STOPPED, Mark.forward(4), 3, "Steps 1 to 3 of 14 are done."));
-        on.put(
-                "needs-person",
-                going(RunState.NEEDS_PERSON, Mark.forward(8), 7, "10.0.1.2 does not answer. Say `retry` or `abort`."));
-        on.put("done", going(RunState.DONE, Mark.forward(15), 14, "replace member 10.0.1.2 in prod-eu; 3 voters"));
-        on.put("failed", going(RunState.FAILED, Mark.back(3), 7, "Not undone: step 3 (Remove)."));
-        on.put(
-                "denied",
-                Scenes.card(
-                        plan,
-                        Scenes.ONE,
-                        RunState.DENIED,
-                        Mark.forward(1),
-                        0,
-                        List.of(Scenes.no(plan, "carol", "wait for the new disk")),
-                        "carol denied it because wait for the new disk"));
-        on.put(
-                "expired",
-                Scenes.card(plan, Scenes.ONE, RunState.EXPIRED, Mark.forward(1), 0, List.of(), "nobody approved it"));
-        on.put("void", going(RunState.VOID, Mark.forward(1), 0, "leader was 1, is 3"));
-        return on;
-    }
-
-    private static Card going(RunState state, Mark mark, int verified, String last) {
-        return Scenes.running(Scenes.replace(), state, mark, verified, last);
+        return ScenesOfRun.cards();
     }
 
     private static Message message(String name) {

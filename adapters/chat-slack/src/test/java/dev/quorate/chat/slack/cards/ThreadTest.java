@@ -9,6 +9,7 @@ import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostOutput;
 import dev.quorate.core.layout.Scenes;
+import dev.quorate.core.layout.ScenesOfRun;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
@@ -114,10 +115,15 @@ final class ThreadTest {
                         "alice asked for this plan, and nobody can approve their own plan.",
                         "Get somebody else in etcd-oncall to say `approve 7f3a91c2`.")),
                 new Notice.VoteCast(Scenes.RUN, PLAN, "bob", true, "bob approved 7f3a91c2"),
-                new Notice.VoteCast(Scenes.RUN, PLAN, "alice", false, "The vote does not count. alice asked."),
+                new Notice.VoteCast(
+                        Scenes.RUN,
+                        PLAN,
+                        "alice",
+                        false,
+                        "The vote does not count. alice asked for this plan, and nobody can approve their own plan."
+                                + " Get somebody else in etcd-oncall to say `approve 7f3a91c2`."),
                 new Notice.RunChanged(Scenes.RUN, PLAN, RunState.RUNNING, "running: approved by bob."),
-                new Notice.RunChanged(
-                        Scenes.RUN, PLAN, RunState.NEEDS_PERSON, "needs a person: no. Say `retry` or `abort`."),
+                ScenesOfRun.halt(),
                 new Notice.StepChanged(
                         Scenes.RUN,
                         PLAN,
@@ -130,10 +136,16 @@ final class ThreadTest {
                         Mark.back(2),
                         Notice.StepState.UNKNOWN,
                         "??  undo of step 2 of 14: outcome unknown: no answer. I am checking whether it happened."),
-                new Notice.HealthSeen(Scenes.RUN.value(), false, "health: 3 voters, 2 healthy, quorum 2, can lose 0"),
+                new Notice.HealthSeen(
+                        Scenes.RUN.value(),
+                        false,
+                        "health: 3 voters, 2 healthy, quorum 2, can lose 0, down: 10.0.1.2, leader 10.0.1.1"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Reported(Reports.quoting("no space left on device")),
-                new Notice.Broken("", "I cannot write my record; nothing was begun. Free some disk."));
+                new Notice.Broken(
+                        "",
+                        "My record failed while I answered this: database or disk is full. Check its disk."
+                                + " Then ask `status` to see whether this was recorded."));
     }
 
     private static Rendered<Message> excerpt(Notice.HostLines about, List<String> all) {

@@ -1,0 +1,164 @@
+package dev.quorate.runbooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.layout.CardView;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.rehearsal.SimulatedCluster.Size;
+import dev.quorate.runbooks.care.Defragment;
+import dev.quorate.runbooks.cure.FixPeerUrl;
+import dev.quorate.runbooks.grow.PromoteMember;
+import dev.quorate.runbooks.recover.RecoverCluster;
+import dev.quorate.runbooks.recover.RestoreCluster;
+import dev.quorate.runbooks.stage.Flavor;
+import dev.quorate.runbooks.stage.Golden;
+import dev.quorate.runbooks.stage.PlanText;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import dev.quorate.runbooks.stage.RunbookCall;
+import dev.quorate.runbooks.stage.SceneFactory;
+import dev.quorate.runbooks.stage.Story;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/// The card of every kind of plan, as people read it. Its first six lines must say what can be lost.
+class CardsTest {
+    private static final Size THREE = new Size(3, 0, 0);
+    private static final Size WITH_SPARE = new Size(3, 0, 1);
+    private static final Size FIVE = new Size(5, 0, 0);
+
+    private final List<String> cards = new ArrayList<>();
+    private final Set<String> runbooks = new HashSet<>();
+
+    @Test
+    void the_card_of_each_kind_of_plan_is_as_a_person_has_read_it() throws InterruptedException {
+        ofMembership();
+        ofDisasters();
+        ofCures();
+
+        Golden.matches("cards", String.join("\n\n", cards));
+        // A defragmentation is only described, never planned.
+        assertThat(Runbooks.all())
+                .filteredOn(runbook -> !(runbook instanceof Defragment))
+                .extracting(Runbook::name)
+                .isSubsetOf(runbooks);
+    }
+
+    private void ofMembership() throws InterruptedException {
+        asked("a wiped member", THREE, cluster -> cluster.wipe(2), "replace member 10.0.1.2");
+        asked("a milder cure fits", THREE, cluster -> cluster.kill(2), "replace member 10.0.1.2");
+        asked("a host is gone", WITH_SPARE, cluster -> cluster.powerOff(2), "replace member 10.0.1.2 with 10.0.1.4");
+        asked(
+                "two dead of five",
+                FIVE,
+                cluster -> List.of(2, 4).forEach(cluster::wipe),
+                "replace members 10.0.1.2,10.0.1.4");
+        for (var story : List.of(Story.ADD_MEMBER, Story.PROMOTE_PROXY, Story.REMOVE_FOLLOWER, Story.MOVE_FOLLOWER)) {
+            asked(story);
+        }
+        planned(
+                "a forgotten learner",
+                new PromoteMember(),
+                "promote member 10.0.1.4",
+                Scene.of(3).learner(4));
+    }
+
+    private void ofDisasters() throws InterruptedException {
+        for (var story :
+                List.of(Story.RECOVER_LONE_SURVIVOR, Story.RECOVER_WITH_A_LOST_HOST, Story.RECOVER_BY_JOINT_START)) {
+            asked(story);
+        }
+        var recover = "recover cluster from 10.0.1.1";
+        asked("a stale majority", THREE, cluster -> cluster.comeBackAt(1, List.of(2, 3)), recover);
+        planned(
+                "etcd 2 drops the end of its log",
+                new RecoverCluster(),
+                recover,
+                new SceneFactory(Flavor.ETCD2, "http", "2.3.8").loneSurvivor(3));
+        var snapshot = new Snapshot(
+                Scene.AT.minus(Duration.ofMinutes(90)),
+                "prod-eu/prod-eu-20261122T004140Z.db",
+                20_512,
+                "5e".repeat(32),
+                40);
+        planned(
+                "all data is gone",
+                new RestoreCluster(),
+                "restore cluster from latest",
+                SceneFactory.OLD.loneSurvivor(3).host(1, SceneHost::wiped).snapshot(snapshot));
+    }
+
+    private void ofCures() throws InterruptedException {
+        for (var ask : List.of("restart member 10.0.1.2", "save snapshot", "move leader to 10.0.1.3")) {
+            asked("a healthy cluster", THREE, _ -> {}, ask);
+        }
+        asked("a stopped member", THREE, cluster -> cluster.kill(2), "start member 10.0.1.2");
+        asked(
+                "a disk is not mounted",
+                THREE,
+                cluster -> {
+                    cluster.kill(2);
+                    cluster.unmount(2);
+                },
+                "mount disk on 10.0.1.2");
+        asked(
+                "root owns the data",
+                THREE,
+                cluster -> {
+                    cluster.kill(2);
+                    cluster.giveToRoot(2);
+                },
+                "fix owner on 10.0.1.2");
+        var astray = new Member(Scene.id(2), "node2", List.of(Scene.client(2)), List.of(Scene.client(2)), false);
+        planned(
+                "a wrong peer URL",
+                new FixPeerUrl(),
+                "fix peer url of 10.0.1.2",
+                SceneFactory.OLD.of(3).member(2, astray));
+    }
+
+    private void asked(Story story) throws InterruptedException {
+        try (var bot = story.begin()) {
+            add(story.name().toLowerCase(Locale.ROOT).replace('_', ' '), bot, story.ask(bot));
+        }
+    }
+
+    private void asked(String name, Size size, Consumer<SimulatedCluster> fault, String ask)
+            throws InterruptedException {
+        try (var bot = new RehearsalBot(size)) {
+            fault.accept(bot.cluster);
+            add(name, bot, ask);
+        }
+    }
+
+    private void add(String name, RehearsalBot bot, String ask) throws InterruptedException {
+        var reply = bot.reply("alice", ask + " because it is time");
+        if (!(reply instanceof Notice.CardShown(var card))) {
+            throw new AssertionError(name + ": " + ask + " got no card: " + reply.text());
+        }
+        add(name, card.request().plan(), CardView.whole(card).text());
+    }
+
+    /// For what the rehearsal cannot stage. Such a card lacks the diagnosis and the trials.
+    private void planned(String name, Runbook runbook, String ask, Scene scene) {
+        var plan = new RunbookCall(runbook, ask, scene).plan();
+        add(name, plan, PlanText.card(plan));
+    }
+
+    private void add(String name, Plan plan, String card) {
+        runbooks.add(plan.ask().runbook());
+        cards.add("=== " + name + "\n" + card);
+    }
+}
