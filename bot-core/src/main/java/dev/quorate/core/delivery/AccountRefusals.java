@@ -44,6 +44,6 @@ public record AccountRefusals(String chat, String room) {
     public Optional<Refusal> notLookedUp(Unanswered failure) {
         return no(
                 chat + " did not tell me who this account is and where this was said: " + failure.getMessage() + ".",
-                "Say it again in a minute; if it stays so, ask whoever runs the bot for `quorate check`.");
+                "Say it again in a minute. If that fails too, run `quorate check` on the bot's host.");
     }
 }

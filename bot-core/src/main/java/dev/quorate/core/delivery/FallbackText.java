@@ -40,7 +40,7 @@ final class FallbackText {
                     Notice.Answered _,
                     Notice.Reported _,
                     Notice.Offered _,
-                    Notice.AlreadyAsked _ -> "There is an answer that does not get through.";
+                    Notice.AlreadyAsked _ -> "I have an answer that I cannot post here.";
         };
     }
 }

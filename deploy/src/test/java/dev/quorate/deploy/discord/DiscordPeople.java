@@ -117,6 +117,6 @@ enum DiscordPeople implements Speaker {
     /// Checks the channel first, in the order in which Discord is asked.
     @Override
     public Optional<String> refusalFor(String channel) {
-        return channel.equals(DiscordFixture.SHARED) ? Optional.of("This is no text channel.") : doubt;
+        return channel.equals(DiscordFixture.SHARED) ? Optional.of("This is not a text channel.") : doubt;
     }
 }

@@ -74,7 +74,7 @@ final class AccountEligibility {
             return no("This channel belongs to a server that the configuration does not name.", ROOM);
         }
         if (type != TEXT_CHANNEL) {
-            return no("This is no text channel.", ROOM);
+            return no("This is not a text channel.", ROOM);
         }
         return Optional.empty();
     }

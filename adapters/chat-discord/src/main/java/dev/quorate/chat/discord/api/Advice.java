@@ -74,7 +74,7 @@ final class Advice {
             case Codes.UNKNOWN_MESSAGE -> "Somebody deleted the message.";
             case Codes.THREAD_LOCKED -> "Somebody locked the thread: unlock it, or give the bot's role Manage Threads.";
             case Codes.TOO_MANY_THREADS -> "The server has as many open threads as Discord lets it: archive some.";
-            case Codes.TOO_LARGE -> "Discord takes no file of that size.";
+            case Codes.TOO_LARGE -> "The file is too large for Discord.";
             case Codes.AUTOMOD_MESSAGE, Codes.AUTOMOD_TITLE, Codes.HARMFUL_LINK ->
                 "A rule of the server's AutoMod holds it back: exempt the bot's role from that rule.";
             case Codes.INVALID_FORM -> "Discord does not take the message as it was laid out.";

@@ -28,7 +28,7 @@ final class Clicks {
     static final String NOT_READ = "I did nothing. These are not the last four digits of the plan's digest. They are"
             + " at the end of the file with the whole plan, in this thread; read it and approve again.";
 
-    static final String NOT_SURE = "I did nothing. The run goes on as it was: the confirming word was not typed.";
+    static final String NOT_SURE = "I did nothing. To abort the run, click Abort run again and type abort.";
 
     private final MessageIndex messageIndex;
     private final Forms forms;

@@ -56,8 +56,7 @@ final class Advice {
                 isServed.getAsBoolean()
                         ? new Result.Refused<>(
                                 error, "See the errors of " + method + " on docs.slack.dev.", Result.Reach.UNCLEAR)
-                        : account(
-                                error, "Slack takes nothing from us, or a proxy on the way does not: `quorate check`.");
+                        : account(error, "Slack or a proxy refuses every call. Run `quorate check`.");
         };
     }
 
