@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Forecast;
 import dev.quorate.core.plan.Plan;
@@ -109,7 +110,7 @@ record Stakes(Plan plan) {
         // The forecast does not count these stops, so `outage` says nothing of them.
         return Optional.of("I stop the members that serve now."
                 + IntStream.rangeClosed(1, plan.steps().size())
-                        .filter(number -> plan.step(number).action() instanceof Action.StartAlone)
+                        .filter(number -> plan.step(number).action().change() instanceof Change.StandAlone)
                         .mapToObj(number -> " Clients then get no answer until step " + number + ".")
                         .findFirst()
                         .orElse(""));

@@ -7,6 +7,7 @@ import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.notice.Card;
+import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,12 +22,15 @@ public final class CardMessage {
 
     public static Message of(Card card) {
         var view = view(card);
-        return message(card, view, Buttons.of(card, view.showsAll()));
+        var opening = List.of(Line.of(Headline.brief(card)), Line.of(Headline.state(card) + "."));
+        return message(card, opening, view, Buttons.of(card, view.showsAll()));
     }
 
     /// Renders the card of a plan that nobody is asked to approve.
     static Message preview(Card card) {
-        return message(card, view(card).asPreview(), List.of());
+        var opening = Line.of("Preview, nobody is asked to approve it: "
+                + Escaped.cut(card.request().plan().title(), 150) + ".");
+        return message(card, List.of(opening), view(card).asPreview(), List.of());
     }
 
     /// Checks whether the card shows every step and note of the plan. If not, only people who have seen the whole plan
@@ -35,7 +39,8 @@ public final class CardMessage {
         return view(card).showsAll();
     }
 
-    private static Message message(Card card, CardView view, List<LayoutBlock> buttons) {
+    /// - `opening`: what a notification shows first
+    private static Message message(Card card, List<Line> opening, CardView view, List<LayoutBlock> buttons) {
         var blocks = new ArrayList<LayoutBlock>();
         blocks.add(BlockWriter.header(view.title()));
         blocks.addAll(BlockWriter.lines(view.top()));
@@ -45,7 +50,7 @@ public final class CardMessage {
         }
         blocks.addAll(buttons);
         blocks.add(BlockWriter.small(CardFooter.of(card, view.showsAll() && !buttons.isEmpty())));
-        var text = new ArrayList<>(List.of(Line.of(Headline.brief(card)), Line.of(Headline.state(card) + ".")));
+        var text = new ArrayList<>(opening);
         text.addAll(view.top());
         text.addAll(view.bottom());
         return new Message(BlockWriter.fallback(text), blocks);
