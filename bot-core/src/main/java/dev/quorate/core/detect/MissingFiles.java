@@ -85,8 +85,8 @@ final class MissingFiles implements HostCause {
                         DENIED,
                         line -> host.user() + " may not open " + line.group(1),
                         line -> cures.repair(
-                                "let " + host.user()
-                                        + " read that file, and see whether a directory on the way is closed",
+                                "let the user " + host.user()
+                                        + " read that file, and check that it may enter each directory above it",
                                 "setfacl -m u:" + host.user() + ":r " + line.group(1),
                                 "namei -l " + line.group(1)))
                 .or(() -> errors.find(
@@ -109,9 +109,10 @@ final class MissingFiles implements HostCause {
                         line -> pairs.fault(line.group(0)),
                         _ -> cures.repair(
                                 pairs.all().isEmpty()
-                                        ? "put the right pair where " + cures.settings() + " expects it"
-                                        : "put the right pair in place. A certificate and its key must print the same"
-                                                + " public key",
+                                        ? "put a matching certificate and key at the paths that are set in "
+                                                + cures.settings()
+                                        : "put a matching certificate and key in place. A certificate and its key must"
+                                                + " print the same public key",
                                 pairs.comparison())));
     }
 
@@ -143,8 +144,7 @@ final class MissingFiles implements HostCause {
                         NO_PROGRAM,
                         PROGRAM,
                         line -> "systemd cannot run " + line.group(2) + " (step " + line.group(1) + ")",
-                        line -> cures.repair(
-                                "see that the program is there and may be run", "ls -lL " + line.group(2))))
+                        line -> cures.repair("install that program, or make it executable", "ls -lL " + line.group(2))))
                 .or(() -> errors.find(
                         NO_IMAGE,
                         PROGRAM,

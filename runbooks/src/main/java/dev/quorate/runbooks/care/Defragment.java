@@ -54,7 +54,7 @@ public final class Defragment implements Runbook {
                                 && now.health().voters().size() > 1
                         ? refusals.no(
                                 "A member does not answer while it defragments, and the cluster cannot spare one now.",
-                                "Ask `health`, and fix that first.")
+                                "Ask `diagnose` what is wrong, and repair that. Then ask again.")
                         : refusals.no(
                                 "A member does not answer while it defragments, so choose the moment yourself.",
                                 VersionEffect.warnings(now.health().versions(), VersionEffect.Moment.DEFRAGMENTING)

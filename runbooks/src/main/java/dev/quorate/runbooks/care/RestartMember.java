@@ -97,7 +97,8 @@ public final class RestartMember implements Runbook {
                                 remarks(now, member),
                                 steps(now, member, place))
                         : refusals.no(
-                                "Its data is gone, damaged or an older copy. Starting it like that can lose"
+                                "The data on " + member.where()
+                                        + " is gone, damaged or an older copy. Starting etcd like that can lose"
                                         + " acknowledged writes.",
                                 "Ask `replace member " + member.where() + "`."));
     }

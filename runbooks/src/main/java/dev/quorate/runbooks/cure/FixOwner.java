@@ -59,7 +59,7 @@ public final class FixOwner implements Runbook {
                 .map(user -> host.refusals()
                         .no(
                                 "etcd on " + at + " serves clients, and this plan would stop it.",
-                                "It needs no stop for this. On " + at + ": `chown -hR " + user + ": "
+                                "The owner can be changed while etcd runs. On " + at + ": `chown -hR " + user + ": "
                                         + host.place().data() + "`."));
     }
 

@@ -62,8 +62,9 @@ public final class FixPeerUrl implements Runbook {
         if (member.learner() || !member.started()) {
             return refusals.no(
                     member.learner()
-                            ? "It is a learner, and some versions of etcd would make it a voter by that change."
-                            : "It has never started, so it has no data to keep.",
+                            ? member.where()
+                                    + " is a learner, and some versions of etcd would make it a voter by that change."
+                            : member.where() + " has never started, so it has no data to keep.",
                     "Ask `remove member " + member.id() + "`, then add its host again.");
         }
         return Whereabouts.of(now.seen(), now.health().id(), member)

@@ -39,7 +39,7 @@ record RecoveryGuards(Refusals refusals, LostCluster cluster) {
                         host.address() + " is out of my reach: " + host.why()
                                 + ". If a member is there, it could come back in the middle of the recovery.",
                         "Make it reachable, then ask again. " + whatLostMeans()
-                                + " Only if you know that it is off and stays off, ask again and add `lost "
+                                + " So only if you know that it is off and stays off, ask again and add `lost "
                                 + String.join(
                                         ",",
                                         cluster.unreached().stream()

@@ -105,8 +105,10 @@ final class MemberGuards {
                 failed,
                 "Another voter is in trouble too: " + other.where() + ", " + why + ". Only "
                         + health.quorum().tally() + ", and etcd adds no member while two voters are down.",
-                "Bring " + other.where()
-                        + " back first. If both are lost, ask `replace member " + failed.where() + "," + other.where()
+                (other.started()
+                                ? "Bring " + other.where() + " back first."
+                                : "Start etcd on " + other.where() + " first.")
+                        + " If both are lost, ask `replace member " + failed.where() + "," + other.where()
                         + "`. To go on without " + other.where() + ", ask `remove member " + other.where() + "`.");
     }
 

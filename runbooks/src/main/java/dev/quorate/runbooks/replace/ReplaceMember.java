@@ -123,8 +123,8 @@ public final class ReplaceMember implements Runbook {
     /// A replacement keeps the peer URL, and here that URL is the mistake.
     private static Refusal addedWrongly(Member member, Refusals refusals) {
         return refusals.no(
-                "It was added with the peer URL " + member.peerUrls().getFirst() + " and has never started. etcd on "
-                        + member.where() + " does not listen for peers there.",
+                "The member was added with the peer URL " + member.peerUrls().getFirst()
+                        + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
                 "Ask `remove member " + member.id() + "`, then `add member` for " + member.where() + ".");
     }
 

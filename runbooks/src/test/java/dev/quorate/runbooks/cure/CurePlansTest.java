@@ -170,7 +170,7 @@ class CurePlansTest {
                         new FixOwner(),
                         "fix owner on 10.0.1.2",
                         roots(SceneFactory.OLD.of(3)),
-                        "needs no stop"),
+                        "can be changed while etcd runs"),
                 noMove("it leads", "10.0.1.1", SceneFactory.OLD.of(3), "leader already"),
                 noMove("it is down", "10.0.1.2", stopped(), "not healthy"),
                 noMove("it is a learner", "10.0.1.4", SceneFactory.OLD.of(3).learner(4), "only a voter"),
