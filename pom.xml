@@ -59,7 +59,7 @@
     <test.processSeconds>1800</test.processSeconds>
     <!--
       "lab" marks tests that need root and a lab of three hosts, "flavors" those that boot labs of their own, "crash" the
-      killed bots and the hour of outage on disk, which take minutes; `mvn -Plab`, `-Pflavors` and `-Pcrash` turn the choice around.
+      killed bots, which take minutes; `mvn -Plab`, `-Pflavors` and `-Pcrash` turn the choice around.
     -->
     <test.groups/>
     <test.excludedGroups>lab,flavors,crash,long</test.excludedGroups>
@@ -721,7 +721,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- A bot killed at every moment of a run, a store after an hour of outage: `mvn -Pcrash verify`. -->
+      <!-- A bot killed at every moment of a run: `mvn -Pcrash verify`. -->
       <id>crash</id>
       <properties>
         <test.groups>crash</test.groups>

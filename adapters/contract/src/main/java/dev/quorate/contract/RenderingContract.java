@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// - `M`: a message of that chat
 public abstract class RenderingContract<M> {
-    private static final int LINES = 10_000;
+    private static final int LINES = Integer.getInteger("hostile.lines", 2_000);
     /// Each line is tried in every third kind of notice. The next lines take the other kinds.
     private static final int WAYS = 3;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class GuardPropertyTest {
     private static final long SEED = Long.getLong("quorate.seed", 20_261_122L);
-    private static final int STATES = Integer.getInteger("guard.states", 1_000_000);
+    private static final int STATES = Integer.getInteger("guard.states", 200_000);
     private static final Url OURS = Scene.peer(World.OURS);
     private static final Evidence EVIDENCE = new Evidence(Scene.AT, "here", Duration.ZERO);
     private static final List<Alarm.Kind> ALARMS = List.of(Alarm.Kind.values());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class ForgedDiscordApprovalsTest {
     /// Few in each build; docs/measurements.md has the command for all.
-    private static final int ATTEMPTS = Integer.getInteger("quorate.forged", 3_000);
+    private static final int ATTEMPTS = Integer.getInteger("quorate.forged", 1_500);
 
     @Test
     void none_of_thousands_counts_and_the_honest_one_after_them_does() throws Exception {

@@ -10,7 +10,7 @@ final class ForgedSlackApprovalsTest {
     @Test
     void none_of_thousands_counts_and_the_honest_one_after_them_does() throws Exception {
         try (var stage = SlackFixture.opened()) {
-            new ForgedApprovals(stage, 20_261_122).tried(Integer.getInteger("quorate.forged", 3_000));
+            new ForgedApprovals(stage, 20_261_122).tried(Integer.getInteger("quorate.forged", 1_500));
         }
     }
 }

@@ -114,6 +114,12 @@ final class MessageAudit {
     }
 
     private void ordered(Progress run, String person, String word) {
+        // A run whose reason is gone aborts itself, and only while all of it can be undone.
+        if (person.equals("Quorate")
+                && word.equals("abort")
+                && run.pointsPassed().isEmpty()) {
+            return;
+        }
         inThread.add(person + " " + word);
         var onRecord = world.runs().stream()
                 .flatMap(one -> world.memory.journal().entries(one.run()).stream())

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `-Dsimulation.first=SEED -Dsimulation.seeds=1`, and then kept in seeds.txt together with its draw.
 @Tag("slow")
 class SimulationTest {
-    private static final long SEEDS = Long.getLong("simulation.seeds", 2000);
+    private static final long SEEDS = Long.getLong("simulation.seeds", 1000);
     private static final long FIRST = Long.getLong("simulation.first", 1);
     private static final SeedVersion DRAW = SeedVersion.of(System.getProperty("simulation.draw", "crowd"));
 

@@ -47,7 +47,7 @@ final class SetupCheckTest {
                 .singleElement()
                 .asString()
                 .startsWith("BAD bot token")
-                .contains("check the proxy");
+                .contains("check your HTTP proxy");
     }
 
     private List<String> examined(List<String> rooms) {
