@@ -106,7 +106,7 @@ final class ServingTest {
             reload(folder, ConfigurationFolder.CONSOLE_ONLY.replace("chat.sock", "other.sock"));
             assertThat(linesUntil(reader, "ready,").getLast()).endsWith("other.sock");
             reload(folder, "store: []");
-            assertThat(linesUntil(reader, "not reloaded").getLast()).contains("store: not a text");
+            assertThat(linesUntil(reader, "not reloaded").getLast()).contains("store: expected a single value");
             reload(folder, ConfigurationFolder.CONSOLE_ONLY.replace("chat.sock", "quorate.yaml/chat.sock"));
             assertThat(linesUntil(reader, "ready,").getLast()).endsWith("other.sock");
         }
