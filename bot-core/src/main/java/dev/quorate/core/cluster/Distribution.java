@@ -65,7 +65,7 @@ public enum Distribution {
 
     public String changingMembers() {
         return "A node that joins its control plane becomes a member; one leaves by " + removal
-                + ". Keep a copy of that node's data first: I have not compared it.";
+                + ". Keep a copy of that node's data first: I have not checked that the other members have all of it.";
     }
 
     public String recovering() {

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Cure;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 record Leadership(ClusterState seen) {
     static final Duration SPAN = Duration.ofMinutes(15);
 
+    private static final Duration SETTLING = Duration.ofSeconds(10);
     private static final Pattern ELECTED =
             Pattern.compile("(?:elected leader \\w+|changed leader from \\w+ to \\w+) at term (\\d{1,18})");
     private static final Pattern HANDED_OVER =
@@ -57,8 +59,16 @@ record Leadership(ClusterState seen) {
                 .collect(Collectors.toSet());
     }
 
+    /// Elections from before the last member had started and settled are explained by that start.
     private Stream<LogLine> lines(Pattern pattern) {
-        return Patient.all(seen).stream().flatMap(member -> member.logged(pattern, SPAN).stream());
+        var settled = Patient.all(seen).stream()
+                .flatMap(member -> member.vitals().latest().flatMap(Metrics::started).stream())
+                .max(Instant::compareTo)
+                .map(started -> started.plus(SETTLING))
+                .orElse(Instant.MIN);
+        return Patient.all(seen).stream()
+                .flatMap(member -> member.logged(pattern, SPAN).stream())
+                .filter(line -> line.at().isAfter(settled));
     }
 
     /// Returns a sentence that begins with a space, or nothing if the leader is steady.

@@ -186,8 +186,8 @@ final class Quota implements Detector {
 
     private static Cure compacting(FreeingSpace space) {
         return new Cure.ByHand(
-                "Free space: compact, then defragment. Compaction forgets old revisions, so a client that watches from"
-                        + " one of them has to start over. "
+                "To free space, compact and then defragment. Compaction forgets old revisions, so a client that"
+                        + " watches from one of them has to start over. "
                         + pause(space) + where(space),
                 space.commands());
     }
@@ -202,7 +202,8 @@ final class Quota implements Detector {
 
     private static String pause(FreeingSpace space) {
         var warnings = VersionEffect.warnings(space.health().versions(), VersionEffect.Moment.DEFRAGMENTING);
-        return ("Each defrag blocks its member, some seconds for a GB. " + warnings.replace('\n', ' ')).strip();
+        return "Each defrag blocks its member, some seconds for a GB."
+                + (warnings.isBlank() ? "" : "\n" + warnings.strip());
     }
 
     private static Cure larger(Database fullest) {

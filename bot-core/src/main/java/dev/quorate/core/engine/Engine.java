@@ -272,7 +272,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
             notifier.reportFailure(
                     incoming.place(),
                     "",
-                    "My record failed while I answered this: " + e.getMessage()
+                    "My own database (not etcd's) failed while I answered this: " + e.getMessage()
                             + ". Check its disk. Then ask `status` to see whether this was recorded.");
         }
     }

@@ -39,7 +39,7 @@ public final class FindingText {
     public static List<Report.Row> cures(Finding finding) {
         var rows = new ArrayList<Report.Row>();
         for (var cure : finding.cures()) {
-            rows.add(Report.Row.text(introduction(cure)));
+            introduction(cure).lines().map(Report.Row::text).forEach(rows::add);
             cure.lines().forEach(line -> rows.add(Report.Row.command(line)));
         }
         return rows;
@@ -85,7 +85,7 @@ public final class FindingText {
     /// The first cure in one line.
     public static String firstCure(Finding finding) {
         var cure = finding.cures().getFirst();
-        return cure.words()
+        return cure.words().replace('\n', ' ')
                 + cure.lines().stream().map(line -> " `" + line + "`").collect(Collectors.joining(","));
     }
 

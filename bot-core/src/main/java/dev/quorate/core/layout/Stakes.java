@@ -42,7 +42,7 @@ record Stakes(Plan plan) {
                 || plan.remarks().stream().anyMatch(remark -> remark.contains(Plan.keepingAllWrites(host)));
         return "Writes that never reached " + host + " " + verb + " lost. That includes "
                 + (plan.start().quorum().holds()
-                        ? "all that the other members acknowledged without it."
+                        ? "all that clients wrote to the other members since those lost their data."
                         : "acknowledged writes.")
                 + (keepsLog ? "" : " The last writes in its own log may be lost too.");
     }

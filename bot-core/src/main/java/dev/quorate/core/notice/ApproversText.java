@@ -19,7 +19,8 @@ public final class ApproversText {
         var lines = new ArrayList<String>();
         for (var risk : List.of(Risk.CHANGING, Risk.DESTRUCTIVE, Risk.DISASTER)) {
             var rule = policy.rule(risk);
-            lines.add("A " + risk.word() + " plan needs " + rule.approvals() + " of " + rule.groups()
+            lines.add("A " + risk.word() + " plan needs " + rule.approvals()
+                    + (rule.approvals() == 1 ? " approval" : " approvals") + " from " + rule.groups()
                     + people.map(all -> ": " + names(rule, all)).orElse("") + ".");
         }
         lines.add("Nobody can approve their own plan.");

@@ -8,8 +8,10 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
@@ -62,7 +64,8 @@ public record Health() implements Question {
                 first.stream().flatMap(finding -> finding.commands().stream().limit(1)),
                 findings.stream().anyMatch(Finding::matters) ? Stream.of("diagnose") : Stream.empty());
         return Report.of(rows)
-                .judging(Findings.areHealthy(seen, findings))
+                .judging(Findings.areHealthy(
+                        seen, findings.stream().filter(Health::decides).toList()))
                 .about(findings)
                 .offering(buttons.toList());
     }
@@ -72,6 +75,11 @@ public record Health() implements Question {
         FindingText.alsoNeededOn(finding, all).map(Report.Row::text).ifPresent(rows::add);
         rows.addAll(FindingText.cures(finding));
         return rows;
+    }
+
+    /// Scripts use `health` as a probe, and a cluster that is only slow passes it.
+    private static boolean decides(Finding finding) {
+        return finding.layer() != Layer.LOAD || finding.severity() == Severity.CRITICAL;
     }
 
     /// What concerns the whole cluster keeps its evidence, such as how far each copy of the data goes.

@@ -91,7 +91,7 @@ final class InstallationsLabTest {
                     .anyMatch(line -> line.startsWith("ok") && line.contains("not checked, because"));
             assertThat(bot.says("alice", "health").text())
                     .contains("lab is healthy", "hold the same data")
-                    .doesNotContain("NOT REACHED");
+                    .doesNotContain("I could not check");
             Lab.killSecond();
             assertThat(bot.says("alice", "replace member 10.0.1.2")
                             .only("refusal")

@@ -131,7 +131,8 @@ final class LabFixture implements AutoCloseable {
         assertThat(gateway.members(expected.getFirst()).keySet())
                 .as("who came back")
                 .isEqualTo(ids);
-        assertThat(bot.says("alice", "health").code()).isZero();
+        var health = bot.says("alice", "health");
+        assertThat(health.code()).as("%s", health).isZero();
     }
 
     private int voterHost() {

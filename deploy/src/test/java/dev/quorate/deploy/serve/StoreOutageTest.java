@@ -70,7 +70,8 @@ final class StoreOutageTest {
         etcd.reached().await();
         database.kill();
         etcd.goOn().countDown();
-        bob.awaits("a word about the record", END, () -> bob.text().contains("is halted: its record cannot be"));
+        bob.awaits(
+                "a word about the record", END, () -> bob.text().contains("is halted, because its record cannot be"));
         database.comeBack();
         endsWell(bob);
         assertThat(bob.text()).contains("I was away.");

@@ -204,7 +204,8 @@ public final class HostGuards {
                 : ListenUrls.away(unit, peer)
                         .map(problem -> refusals.no(
                                 unit.name() + " on " + host.address()
-                                        + " may not be this member's unit. Its data directory has no log, and the unit "
+                                        + " may not be this member's unit. Its data directory has no write-ahead log,"
+                                        + " and the unit "
                                         + problem + ".",
                                 "If another unit ran this member, repair it by hand. If not, correct the settings of "
                                         + unit.name() + ", run `systemctl daemon-reload`, then ask again."));

@@ -102,8 +102,9 @@ public record Refusals(String what) {
                 manager,
                 Distribution::changingMembers,
                 "First copy etcd's data on " + at
-                        + " to a safe place: I have not compared it. Then use the tool that set up this etcd, or work"
-                        + " by hand. etcd's guide \"Runtime reconfiguration\" has the steps.");
+                        + " to a safe place: I have not checked that the other members have all of it. Then use the"
+                        + " tool that set up this etcd, or work by hand. etcd's guide \"Runtime reconfiguration\" has"
+                        + " the steps.");
     }
 
     private Refusal foreign(Address at, String manager, Function<Distribution, String> way, String otherwise) {

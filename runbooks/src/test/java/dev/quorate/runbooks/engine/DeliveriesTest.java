@@ -172,7 +172,10 @@ final class DeliveriesTest {
         try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
             var ask = room.said("alice", "whoami", Manner.ADDRESSED);
             room.hears(ask);
-            room.await(outboxEntry -> outboxEntry.notice().text().startsWith("My record failed while I answered this"));
+            room.await(outboxEntry -> outboxEntry
+                    .notice()
+                    .text()
+                    .startsWith("My own database (not etcd's) failed while I answered this"));
             room.tick();
             room.await(outboxEntry -> outboxEntry.place().equals(ask.place())
                     && outboxEntry.notice().text().contains("slack:alice is alice"));
@@ -185,7 +188,10 @@ final class DeliveriesTest {
     void an_order_that_could_not_be_begun_because_the_store_failed_is_not_obeyed_later() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 2, FailingStore.Manner.LOST).store())) {
             room.hears(room.said("alice", "retry", Manner.ADDRESSED));
-            room.await(outboxEntry -> outboxEntry.notice().text().startsWith("My record failed while I answered this"));
+            room.await(outboxEntry -> outboxEntry
+                    .notice()
+                    .text()
+                    .startsWith("My own database (not etcd's) failed while I answered this"));
             room.tick();
             assertThat(room.left()).isEmpty();
             assertThat(room.texts()).hasSize(1);
@@ -196,7 +202,10 @@ final class DeliveriesTest {
     void what_the_store_failed_at_in_the_middle_is_told_of_once_and_not_at_the_next_start_again() throws Exception {
         try (var room = new OutboxBot(store -> new FailingStore(store, 3, FailingStore.Manner.LOST).store())) {
             room.hears(room.said("alice", "whoami", Manner.ADDRESSED));
-            room.await(outboxEntry -> outboxEntry.notice().text().startsWith("My record failed while I answered this"));
+            room.await(outboxEntry -> outboxEntry
+                    .notice()
+                    .text()
+                    .startsWith("My own database (not etcd's) failed while I answered this"));
             room.tick();
             assertThat(room.left()).isEmpty();
             room.dies();

@@ -41,7 +41,8 @@ final class StandstillTest {
     void an_approval_whose_permit_found_no_room_starts_the_run_when_there_is() throws Exception {
         try (room) {
             refused.set(RunEvent.Permitted.class::isInstance);
-            assertThat(room.reply("bob", "approve " + room.plan()).text()).startsWith("My record failed");
+            assertThat(room.reply("bob", "approve " + room.plan()).text())
+                    .startsWith("My own database (not etcd's) failed");
             refused.set(_ -> false);
             ticksUntilDone();
         }

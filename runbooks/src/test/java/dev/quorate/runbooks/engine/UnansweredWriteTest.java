@@ -33,7 +33,7 @@ final class UnansweredWriteTest {
                     .brief();
             assertThat(room.reply("bob", "approve " + first + " because it is dead", Manner.ADDRESSED)
                             .text())
-                    .contains("My record failed while I answered this: no answer.");
+                    .contains("My own database (not etcd's) failed while I answered this: no answer.");
             assertThat(room.reply("bob", "approve " + second, Manner.ADDRESSED).text())
                     .contains("holds the cluster");
             assertThat(room.cluster.acts()).isEmpty();

@@ -78,8 +78,8 @@ final class NoticeJsonTest {
                         "error",
                         new Notice.Broken(
                                 "",
-                                "My record failed while I answered this: database or disk is full. Check its disk."
-                                        + " Then ask `status` to see whether this was recorded."))));
+                                "My own database (not etcd's) failed while I answered this: database or disk is full."
+                                        + " Check its disk. Then ask `status` to see whether this was recorded."))));
     }
 
     private static List<ObjectNode> of(Notice notice) {

@@ -251,8 +251,8 @@ final class ThreadTest {
                         List.of(Instant.parse("2026-11-22T02:11:40Z"))),
                 new Notice.Broken(
                         "",
-                        "My record failed while I answered this: database or disk is full. Check its disk."
-                                + " Then ask `status` to see whether this was recorded."),
+                        "My own database (not etcd's) failed while I answered this: database or disk is full. Check"
+                                + " its disk. Then ask `status` to see whether this was recorded."),
                 new Notice.HostSpill(
                         new Notice.HostLines(
                                 Scenes.RUN,

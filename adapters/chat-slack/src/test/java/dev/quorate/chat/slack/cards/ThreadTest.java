@@ -144,8 +144,8 @@ final class ThreadTest {
                 new Notice.Reported(Reports.quoting("no space left on device")),
                 new Notice.Broken(
                         "",
-                        "My record failed while I answered this: database or disk is full. Check its disk."
-                                + " Then ask `status` to see whether this was recorded."));
+                        "My own database (not etcd's) failed while I answered this: database or disk is full. Check"
+                                + " its disk. Then ask `status` to see whether this was recorded."));
     }
 
     private static Rendered<Message> excerpt(Notice.HostLines about, List<String> all) {
