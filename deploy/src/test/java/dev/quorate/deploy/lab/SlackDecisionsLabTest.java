@@ -62,7 +62,7 @@ final class SlackDecisionsLabTest {
         Await.holds(
                 "a card without buttons", SlackRoom.SOON, () -> !room.card(card).contains("action_id"));
         assertThat(room.card(card)).contains("Denied");
-        assertThat(room.thread(card)).contains("because first save what is left of the disk");
+        assertThat(room.thread(card)).contains("bob denied it: first save what is left of the disk");
         assertThat(Etcd.members(1)).isEqualTo(before);
     }
 
