@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class KillMatrixLabTest {
     private static final int EVERY = Integer.getInteger("kills.every", 30);
-    private static final Duration RUN = Duration.ofMinutes(1);
+    private static final Duration RUN = Duration.ofMinutes(3);
     private static final Duration RECOVERY = Duration.ofMinutes(1);
     private static final Duration END = Duration.ofMinutes(2);
 
