@@ -48,10 +48,12 @@ record LastStart(List<LogLine> lines) {
             // This etcd has come up. Whatever it has complained about since did not keep it from starting.
             return new LastStart(List.of());
         }
+        // The log is read after the unit, so a crash loop may have begun its next start in between.
+        var restarts = running || host.unit().filter(UnitFacts::crashLoops).isPresent();
         var begun = Math.max(0, last(marker, sinceReady));
         var latest = sinceReady.subList(begun, sinceReady.size());
         return new LastStart(
-                running && hasJustBegun(latest, host, seen)
+                restarts && hasJustBegun(latest, host, seen)
                         ? sinceReady.subList(Math.max(0, last(marker, sinceReady.subList(0, begun))), sinceReady.size())
                         : latest);
     }

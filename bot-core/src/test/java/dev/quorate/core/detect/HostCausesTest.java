@@ -113,6 +113,10 @@ final class HostCausesTest {
     void the_start_before_counts_only_while_the_next_has_just_begun() {
         Consumer<SceneHost> starting = host -> host.mainPid = 77;
         var _ = BrokenHost.failingWith(TAKEN).logs(STARTING).where(starting).finding("port-taken");
+        var _ = BrokenHost.failingWith(TAKEN)
+                .logs(STARTING)
+                .where(SceneHost::crashLoops)
+                .finding("port-taken");
         var waiting = BrokenHost.ofThree().logs(Source.ETCD, Duration.ofMinutes(1), STARTING, TAKEN, EXITED, STARTING);
         assertThat(waiting.where(starting).findings()).isEmpty();
     }
