@@ -42,11 +42,11 @@ final class DamagedData implements HostCause {
     /// A failed start may itself touch the files.
     private static final Duration SAME_START = Duration.ofSeconds(10);
 
-    private static final Code DAMAGED_DATABASE = code(
+    static final Code DAMAGED_DATABASE = code(
             "database-damaged",
             "etcd panics at each start, as with \"freepages: failed to get all reachable pages\".",
             "Pages of member/snap/db are damaged.");
-    private static final Code MISSING_DATABASE = code(
+    static final Code MISSING_DATABASE = code(
             "database-missing",
             "etcd panics with \"failed to find database snapshot file\".",
             "member/snap/db is missing, or older than the log says.");

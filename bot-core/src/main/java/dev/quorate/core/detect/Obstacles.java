@@ -31,6 +31,15 @@ public final class Obstacles {
                 .findFirst();
     }
 
+    /// A database from which etcd cannot start, not even by force.
+    public static Optional<Finding> inDatabaseOn(Address host, ClusterState seen) {
+        return Detectors.in(seen).stream()
+                .filter(finding -> finding.isOn(host)
+                        && List.of(DamagedData.DAMAGED_DATABASE, DamagedData.MISSING_DATABASE)
+                                .contains(finding.code()))
+                .findFirst();
+    }
+
     /// The bot's own trouble, which can make a healthy cluster look lost.
     public static Optional<Finding> ofTheBot(ClusterState seen) {
         return Findings.in(seen).stream()

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Mask;
@@ -160,6 +161,11 @@ public final class RecoverCluster implements Runbook {
                                                     .toList()) + ". Ask `recover cluster from "
                                     + survivors.getFirst().place().address() + "`.");
         }
+        var damage = Obstacles.inDatabaseOn(named.getFirst(), cluster.seen());
+        if (damage.isPresent() && survivors.size() == 1) {
+            return refusals.forCause(damage.get());
+        }
+
         if (StaleMajority.by(ask, cluster).isPresent()) {
             return new LoneStart(ask, cluster, refusals, chosen.get()).plan();
         }

@@ -1,0 +1,35 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.LogEnd;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.stage.RunbookCall;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DamagedSurvivorTest {
+    @Test
+    void the_only_member_is_restored_and_not_started_from_a_damaged_database() {
+        var scene = Scene.of(1)
+                .silent(1)
+                .snapshot(new Snapshot(Scene.AT, "/state/snapshots/prod-eu/a.db", 20_480, "00", 39))
+                .host(1, SceneHost::crashLoops)
+                .host(1, host -> host.end = Optional.of(new LogEnd(7, 40, 40, 7, false)))
+                .host(
+                        1,
+                        host -> host.symptoms = Symptoms.NONE.saying(
+                                List.of("panic: assertion failed: Page expected to be: 5, but self identifies as 12")));
+
+        assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.1", scene).planned())
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        refusal -> assertThat(refusal.text())
+                                .contains("its database is damaged", "`restore cluster from latest`"));
+    }
+}
