@@ -161,9 +161,9 @@ public final class RecoverCluster implements Runbook {
                                                     .toList()) + ". Ask `recover cluster from "
                                     + survivors.getFirst().place().address() + "`.");
         }
-        var damage = Obstacles.inDatabaseOn(named.getFirst(), cluster.seen());
-        if (damage.isPresent() && survivors.size() == 1) {
-            return refusals.forCause(damage.get());
+        if (survivors.size() == 1
+                && Obstacles.inDatabaseOn(named.getFirst(), cluster.seen()).isPresent()) {
+            return refusals.unclear(cluster.seen());
         }
 
         if (StaleMajority.by(ask, cluster).isPresent()) {
