@@ -50,7 +50,7 @@ final class TiredWordsTest {
         "help me, 10.0.1.2",
         "replace member 10.0.1.2 its disk won't spin, `replace member 10.0.1.2 because its disk won't spin`",
         "stop?, No run is under way",
-        "who's on call?, needs 1 of etcd-oncall: alice"
+        "who's on call?, needs 1 approval from etcd-oncall: alice"
     })
     void other_words_lead_to_what_helps_with_a_wiped_member(String typed, String answer) throws InterruptedException {
         bot.interceptor.showLogs();
