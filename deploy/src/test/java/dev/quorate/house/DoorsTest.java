@@ -40,6 +40,7 @@ final class DoorsTest {
             "delivery",
             "rehearsal",
             "observe",
+            "watch",
             "engine");
 
     private static final String CORE = "dev.quorate.core.";

@@ -18,18 +18,23 @@ public final class StateLine {
         return of(seen, Findings.in(seen));
     }
 
-    static String of(ClusterState seen, List<Finding> findings) {
+    public static String of(ClusterState seen, List<Finding> findings) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> seen.name() + of(seen, clear, findings);
             case ClusterHealth.NoQuorum _ ->
-                isOwnTrouble(findings) || seesNothing(seen)
+                cannotSee(seen, findings)
                         ? "I cannot see " + seen.name() + ". It may be healthy."
                         : seen.name() + " is without quorum: reads and writes fail.";
             case ClusterHealth.Blind _ ->
-                isOwnTrouble(findings)
+                cannotSee(seen, findings)
                         ? "I cannot see " + seen.name() + ". It may be healthy."
                         : seen.name() + " is split: its members disagree about the cluster.";
         };
+    }
+
+    /// Whether a look without a quorum says nothing about the cluster, since the fault may be the bot's.
+    public static boolean cannotSee(ClusterState seen, List<Finding> findings) {
+        return isOwnTrouble(findings) || (seen.health() instanceof ClusterHealth.NoQuorum && seesNothing(seen));
     }
 
     private static boolean seesNothing(ClusterState seen) {

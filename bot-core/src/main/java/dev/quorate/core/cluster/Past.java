@@ -1,0 +1,46 @@
+package dev.quorate.core.cluster;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// What the watch remembers of a cluster: each member's figures, and what changed. Both have the oldest first.
+public record Past(Map<Address, Course> members, List<Event> events) {
+
+    public static final Past NONE = new Past(Map.of(), List.of());
+
+    public Past {
+        members = Map.copyOf(members);
+        events = List.copyOf(events);
+    }
+
+    /// `text` is a whole sentence.
+    public record Event(Instant at, String text) {}
+
+    /// One member. `recent` covers about an hour. `sizes` has fewer points, and covers up to three days.
+    public record Course(List<Point> recent, List<Point> sizes) {
+        public Course {
+            recent = List.copyOf(recent);
+            sizes = List.copyOf(sizes);
+        }
+    }
+
+    /// One reading of a member. Thousands are kept, so a figure that was not read is NOT_READ and no Optional.
+    ///
+    /// - `second`: since 1970
+    /// - `answerMillis`: how long it took to give its status and to read through the quorum
+    /// - `fsyncMillis`: the time within which 99 of 100 syncs of its log ended, since the reading before
+    public record Point(
+            long second, boolean up, boolean leader, int answerMillis, int fsyncMillis, long dbBytes, long inUseBytes) {
+
+        public static final int NOT_READ = -1;
+
+        public Instant at() {
+            return Instant.ofEpochSecond(second);
+        }
+    }
+
+    public List<Event> since(Instant from) {
+        return events.stream().filter(event -> !event.at().isBefore(from)).toList();
+    }
+}

@@ -1,0 +1,18 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import java.util.List;
+import java.util.Optional;
+
+/// Takes alerts, to check them against etcd before anybody is told.
+public interface Alerts {
+
+    /// Stores the alerts, and returns before any cluster is looked at. Throws JournalException if the store fails; the
+    /// sender should then try again.
+    ///
+    /// - `cluster`: the cluster that the sender has named, as in the webhook's address; else the labels must tell
+    Taken take(Optional<ClusterName> cluster, List<Alert> alerts);
+
+    /// `strangers` are the alerts that fit no cluster, or several. Nobody is told of them.
+    record Taken(int known, int strangers) {}
+}

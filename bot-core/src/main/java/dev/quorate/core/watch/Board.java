@@ -1,0 +1,35 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// What the watch has last seen. Every method answers from memory, and dials nothing.
+public interface Board {
+
+    /// For a bot that stands by.
+    Board EMPTY = new Board() {
+        @Override
+        public List<ClusterView> clusters() {
+            return List.of();
+        }
+
+        @Override
+        public Duration lag() {
+            return Duration.ZERO;
+        }
+    };
+
+    /// In the order of the configuration.
+    List<ClusterView> clusters();
+
+    default Optional<ClusterView> cluster(ClusterName name) {
+        return clusters().stream()
+                .filter(view -> view.inventory().name().equals(name))
+                .findFirst();
+    }
+
+    /// How long the look that is most overdue has been due.
+    Duration lag();
+}
