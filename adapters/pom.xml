@@ -24,5 +24,6 @@
     <module>chat-slack</module>
     <module>chat-console</module>
     <module>chat-mattermost</module>
+    <module>http</module>
   </modules>
 </project>

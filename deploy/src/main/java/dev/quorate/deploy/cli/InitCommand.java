@@ -80,7 +80,8 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
                 read.people(),
                 read.policy(),
                 read.chats(),
-                read.witnesses());
+                read.witnesses(),
+                read.http());
     }
 
     private static List<String> next(Setup.Written written, Path config) {

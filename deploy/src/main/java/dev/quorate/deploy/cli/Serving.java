@@ -8,6 +8,7 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.serve.CannotStart;
 import dev.quorate.deploy.serve.LeadershipLoop;
+import dev.quorate.deploy.serve.Web;
 import dev.quorate.deploy.wiring.Wiring;
 import dev.quorate.deploy.yaml.InvalidValue;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ final class Serving {
     private volatile Optional<Configuration> proven = Optional.empty();
 
     private final Streams streams;
+    private final Web web = new Web();
     private volatile LeadershipLoop leadership;
     private final AtomicInteger exit = new AtomicInteger(Exit.GOOD);
 
@@ -49,7 +51,7 @@ final class Serving {
     }
 
     private LeadershipLoop loop(Configuration read, Clock time) {
-        return new LeadershipLoop(read, Wiring.of(read, time), time, () -> {
+        return new LeadershipLoop(read, Wiring.of(read, time), time, web, () -> {
             proven = Optional.of(read);
             LOG.info("{}", ready());
         });
@@ -148,6 +150,7 @@ final class Serving {
                         .console()
                         .map(console -> ", console at " + console.socket())
                         .orElse("")
+                + configuration.http().map(http -> ", HTTP at " + http.words()).orElse("")
                 + configuration.chats().services().stream()
                         .map(service -> ", " + service.words())
                         .collect(Collectors.joining());

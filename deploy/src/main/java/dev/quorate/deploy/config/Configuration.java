@@ -2,6 +2,7 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.Policy;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The contents of the configuration file, validated as far as reading alone allows.
@@ -11,7 +12,8 @@ public record Configuration(
         ConfiguredPeople people,
         Policy policy,
         Chats chats,
-        Witnesses witnesses) {
+        Witnesses witnesses,
+        Optional<HttpSettings> http) {
     public Configuration {
         clusters = List.copyOf(clusters);
     }

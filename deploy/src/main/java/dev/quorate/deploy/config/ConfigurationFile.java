@@ -30,7 +30,8 @@ public final class ConfigurationFile {
             "people",
             "policy",
             "chats",
-            "witness");
+            "witness",
+            "http");
 
     private static final String CHATS = "{console: {socket: /run/quorate/chat.sock}}";
 
@@ -87,6 +88,7 @@ public final class ConfigurationFile {
         var clusters = mistakes.read(
                 () -> ClustersSection.read(top.need("clusters", "a section with one key for each cluster"), chats));
         var witnesses = mistakes.read(() -> WitnessSection.read(top.find("witness"), chats));
+        var http = mistakes.read(() -> top.find("http").map(HttpSection::read));
         mistakes.refuse();
         var allowAs = chats.get().console().filter(Chats.Console::allowAs).isPresent();
         return new Configuration(
@@ -95,7 +97,8 @@ public final class ConfigurationFile {
                 people.get().allowingAs(allowAs),
                 policy.get(),
                 chats.get(),
-                witnesses.get());
+                witnesses.get(),
+                http.get());
     }
 
     private static String text(Path file) {

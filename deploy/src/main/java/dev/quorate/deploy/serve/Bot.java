@@ -19,6 +19,7 @@ import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemResolver;
+import dev.quorate.http.Routes;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,11 +51,13 @@ final class Bot {
     private final Clock clock;
     private final Engine engine;
     private final Access access;
+    private final Web web;
     private volatile boolean closed;
     private final List<ConsoleChat> consoles;
     private final List<Connection> services;
 
-    private Bot(Configuration configuration, OpenStore store, Access access, Clock clock) {
+    private Bot(Configuration configuration, OpenStore store, Access access, Clock clock, Web web) {
+        this.web = web;
         this.configuration = configuration;
         this.store = store;
         this.access = access;
@@ -80,8 +83,13 @@ final class Bot {
     }
 
     /// Wires everything around the journal, which is closed with the bot. Sends no messages yet.
+    static Bot wired(Configuration configuration, OpenStore store, Access access, Clock clock, Web web) {
+        return new Bot(configuration, store, access, clock, web);
+    }
+
+    /// For a configuration without `http`.
     static Bot wired(Configuration configuration, OpenStore store, Access access, Clock clock) {
-        return new Bot(configuration, store, access, clock);
+        return wired(configuration, store, access, clock, new Web());
     }
 
     /// Resumes the open runs and starts listening to the chats. Closes everything if it throws.
@@ -119,6 +127,7 @@ final class Bot {
                     "old lines for other consoles",
                     () -> whileLeading(() -> Relay.trim(store.journal().outbox(), console.chat()))));
         }
+        open(web.whileLeading(routes()));
         beforeListening.run();
         for (var console : consoles) {
             console.listen(engine);
@@ -137,6 +146,11 @@ final class Bot {
                             + " my bots the same one.");
         }
         open(new WarmUp(store.folder(), engine)).start();
+    }
+
+    /// What only the leading bot answers over HTTP.
+    private Routes routes() {
+        return Routes.NONE;
     }
 
     private void begin(Connection service) {

@@ -8,6 +8,7 @@ import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
+import dev.quorate.http.Routes;
 import dev.quorate.journal.SqliteJournal;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class LeadershipLoop {
     private final Access access;
     private final Clock clock;
     private final Runnable ready;
+    private final Web web;
     private final Object starting = new Object();
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
@@ -40,16 +42,23 @@ public final class LeadershipLoop {
     private record Turn(Bot bot, Runnable whenQuiet) {}
 
     /// - `ready`: called at the start of each turn as leader, once the bot is listening
-    public LeadershipLoop(Configuration configuration, Access access, Clock clock, Runnable ready) {
+    public LeadershipLoop(Configuration configuration, Access access, Clock clock, Web web, Runnable ready) {
+        this.web = web;
         this.configuration = configuration;
         this.access = access;
         this.clock = clock;
         this.ready = ready;
     }
 
+    /// For a configuration without `http`.
+    LeadershipLoop(Configuration configuration, Access access, Clock clock, Runnable ready) {
+        this(configuration, access, clock, new Web(), ready);
+    }
+
     /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
     /// call.
     public void begin() throws CannotListen, InterruptedException {
+        web.configure(configuration.http(), Routes.NONE);
         switch (configuration.store()) {
             case Store.Sqlite sqlite -> serveAlone(sqlite);
             case Store.Postgresql postgresql -> takeTurns(postgresql);
@@ -110,7 +119,7 @@ public final class LeadershipLoop {
                         + " Keep this record as evidence. Then restore an intact backup, or set `store` to a"
                         + " new, empty one.");
             });
-            return new Turn(Bot.wired(configuration, store, access, clock), whenQuiet);
+            return new Turn(Bot.wired(configuration, store, access, clock, web), whenQuiet);
         } catch (RuntimeException e) {
             store.journal().close();
             whenQuiet.run();

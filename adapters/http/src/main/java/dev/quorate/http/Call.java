@@ -1,0 +1,88 @@
+package dev.quorate.http;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.eclipse.jetty.http.HttpCookie;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+
+/// One request. Everything in it but `peer` is the sender's word.
+public final class Call {
+
+    private static final Pattern AMPERSAND = Pattern.compile("&");
+
+    private final Request request;
+
+    Call(Request request) {
+        this.request = request;
+    }
+
+    String method() {
+        return request.getMethod();
+    }
+
+    /// Decoded, and without the query.
+    public String path() {
+        return Optional.ofNullable(request.getHttpURI().getDecodedPath()).orElse("");
+    }
+
+    /// What the `*` of the route stands for.
+    public String lastSegment() {
+        return path().substring(path().lastIndexOf('/') + 1);
+    }
+
+    /// The name in the Host header, without the port.
+    public String host() {
+        return Request.getServerName(request);
+    }
+
+    /// The other end of the connection. No header changes it.
+    public InetAddress peer() {
+        return ((InetSocketAddress) request.getConnectionMetaData().getRemoteSocketAddress()).getAddress();
+    }
+
+    /// Empty also if the header was sent twice, because nobody can tell which of the two a proxy has checked.
+    public Optional<String> header(String name) {
+        var values = request.getHeaders().getValuesList(name);
+        return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
+    }
+
+    public List<String> cookies(String name) {
+        return Request.getCookies(request).stream()
+                .filter(cookie -> cookie.getName().equals(name))
+                .map(HttpCookie::getValue)
+                .toList();
+    }
+
+    public Optional<String> query(String name) {
+        return Optional.ofNullable(request.getHttpURI().getQuery()).flatMap(query -> field(query, name));
+    }
+
+    /// Reads the body, which nothing has read before: check the sender first. Empty if it is longer than `mostBytes`.
+    public Optional<byte[]> body(int mostBytes) throws IOException {
+        if (request.getLength() > mostBytes) {
+            return Optional.empty();
+        }
+        var read = Content.Source.asInputStream(request).readNBytes(mostBytes + 1);
+        return read.length > mostBytes ? Optional.empty() : Optional.of(read);
+    }
+
+    /// A field of a query or of a posted form. One that is badly encoded counts as missing.
+    public static Optional<String> field(String encoded, String name) {
+        try {
+            return AMPERSAND
+                    .splitAsStream(encoded)
+                    .filter(pair -> pair.startsWith(name + "="))
+                    .findFirst()
+                    .map(pair -> URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package dev.quorate.http;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Plain HTTP; TLS is a proxy's job. A connection carries one request and has a deadline, so a slow client cannot keep
+/// it. No request is logged, because its address may hold a token.
+public final class HttpListener implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
+
+    /// Room for the cookies of a proxy's login.
+    private static final int HEADER_BYTES = 16 * 1024;
+
+    /// Unless a reply says otherwise, a browser may neither keep it, frame it, nor run or load anything from it.
+    private static final Map<String, String> ON_EVERY_REPLY = Map.of(
+            "Cache-Control", "no-store",
+            "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'",
+            "Cross-Origin-Resource-Policy", "same-origin",
+            "Referrer-Policy", "no-referrer",
+            "X-Content-Type-Options", "nosniff",
+            "X-Robots-Tag", "noindex");
+
+    /// - `connections`: further ones wait to be accepted
+    /// - `time`: from the start of a connection to its end. A silent one gets a third of it.
+    record Limits(int connections, Duration time) {
+        static final Limits STANDARD = new Limits(128, Duration.ofSeconds(15));
+    }
+
+    private final Server server = new Server(threads());
+    private final ServerConnector connector;
+
+    /// Listens at once. On loopback it answers only to `names`; elsewhere scrapers use names that we cannot know.
+    ///
+    /// - `names`, `routes`: asked at each request, so they may change
+    public static HttpListener open(InetSocketAddress at, Supplier<OwnNames> names, Supplier<Routes> routes)
+            throws IOException {
+        return open(at, names, routes, Limits.STANDARD);
+    }
+
+    static HttpListener open(InetSocketAddress at, Supplier<OwnNames> names, Supplier<Routes> routes, Limits limits)
+            throws IOException {
+        var isLocal = at.getAddress().isLoopbackAddress();
+        var listener = new HttpListener(
+                at,
+                limits,
+                call -> isLocal && !names.get().include(call.host())
+                        ? OwnNames.refusal()
+                        : routes.get().answer(call));
+        try {
+            listener.server.start();
+            return listener;
+        } catch (Exception e) {
+            listener.close();
+            throw new IOException((e.getCause() == null ? e : e.getCause()).getMessage(), e);
+        }
+    }
+
+    private HttpListener(InetSocketAddress at, Limits limits, Routes.Answer answer) {
+        connector = connector(server, limits.time());
+        connector.setHost(at.getAddress().getHostAddress());
+        connector.setPort(at.getPort());
+        server.addConnector(connector);
+        server.addBean(new NetworkConnectionLimit(limits.connections(), connector));
+        server.setHandler(new Handler.Abstract() {
+            @Override
+            public boolean handle(Request request, Response response, Callback done) {
+                return send(reply(answer, new Call(request)), response, done);
+            }
+        });
+        // Jetty's own error page would repeat the request.
+        server.setErrorHandler((_, response, done) ->
+                send(Reply.text(response.getStatus(), HttpStatus.getMessage(response.getStatus())), response, done));
+    }
+
+    public int port() {
+        return connector.getLocalPort();
+    }
+
+    @Override
+    public void close() {
+        try {
+            server.stop();
+        } catch (Exception e) {
+            LOG.warn("the HTTP listener did not stop", e);
+        }
+    }
+
+    private static Reply reply(Routes.Answer answer, Call call) {
+        try {
+            return answer.to(call);
+        } catch (IOException e) {
+            LOG.debug("a request broke off", e);
+            return Reply.text(400, "The request did not arrive whole.");
+        } catch (RuntimeException e) {
+            LOG.error("an HTTP request failed", e);
+            return Reply.text(500, "I failed to answer. My log says why.");
+        }
+    }
+
+    private static boolean send(Reply reply, Response response, Callback done) {
+        response.setStatus(reply.status());
+        ON_EVERY_REPLY.forEach(response.getHeaders()::put);
+        reply.headers().forEach(response.getHeaders()::put);
+        response.write(true, ByteBuffer.wrap(reply.body()), done);
+        return true;
+    }
+
+    private static QueuedThreadPool threads() {
+        var threads = new QueuedThreadPool(16, 2);
+        threads.setName("http");
+        threads.setDaemon(true);
+        threads.setVirtualThreadsExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        return threads;
+    }
+
+    private static ServerConnector connector(Server server, Duration time) {
+        var config = new HttpConfiguration();
+        config.setSendServerVersion(false);
+        config.setRequestHeaderSize(HEADER_BYTES);
+        config.setPersistentConnectionsEnabled(false);
+        var made = new ServerConnector(server, 1, 1, new HttpConnectionFactory(config));
+        made.setIdleTimeout(time.dividedBy(3).toMillis());
+        made.setAcceptQueueSize(64);
+        made.addEventListener(new Connection.Listener() {
+            @Override
+            public void onOpened(Connection opened) {
+                var end =
+                        made.getScheduler().schedule(() -> opened.getEndPoint().close(), time);
+                opened.addEventListener(new Connection.Listener() {
+                    @Override
+                    public void onClosed(Connection closed) {
+                        end.cancel();
+                    }
+                });
+            }
+        });
+        return made;
+    }
+}

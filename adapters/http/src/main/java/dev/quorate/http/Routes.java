@@ -1,0 +1,58 @@
+package dev.quorate.http;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What answers which path. A path is exact, or ends in `/*`, which stands for one segment. The first match wins.
+public final class Routes {
+
+    public static final Routes NONE = new Routes(List.of());
+
+    /// Runs on a virtual thread of its own, so it may block.
+    public interface Answer {
+        Reply to(Call call) throws IOException;
+    }
+
+    private record Route(String method, String path, Answer answer) {
+        boolean covers(Call call) {
+            var asked = call.path();
+            return path.equals(asked)
+                    || (!call.lastSegment().isEmpty()
+                            && path.equals(asked.substring(0, asked.lastIndexOf('/') + 1) + "*"));
+        }
+    }
+
+    private final List<Route> routes;
+
+    private Routes(List<Route> routes) {
+        this.routes = routes;
+    }
+
+    /// Answers HEAD too.
+    public Routes get(String path, Answer answer) {
+        return and(new Routes(List.of(new Route("GET", path, answer), new Route("HEAD", path, answer))));
+    }
+
+    public Routes post(String path, Answer answer) {
+        return and(new Routes(List.of(new Route("POST", path, answer))));
+    }
+
+    public Routes and(Routes later) {
+        return new Routes(Stream.concat(routes.stream(), later.routes.stream()).toList());
+    }
+
+    Reply answer(Call call) throws IOException {
+        var covering = routes.stream().filter(route -> route.covers(call)).toList();
+        for (var route : covering) {
+            if (route.method().equals(call.method())) {
+                return route.answer().to(call);
+            }
+        }
+        var allowed = covering.stream().map(Route::method).distinct().collect(Collectors.joining(", "));
+        return covering.isEmpty()
+                ? Reply.text(404, "There is nothing at this address.")
+                : Reply.text(405, "This address takes only " + allowed + ".").with("Allow", allowed);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.deploy.yaml.YamlField;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Reads `http`.
+final class HttpSection {
+
+    private static final List<String> KEYS = List.of("listen", "url");
+    private static final Pattern LISTEN = Pattern.compile("(?:(\\[[^]]+]|[^:]*):)?([0-9]{1,5})");
+    private static final String EXAMPLE = "9390";
+
+    private HttpSection() {}
+
+    static HttpSettings read(YamlField field) {
+        var section = field.section(KEYS);
+        var url = section.read("url", at -> Optional.of(url(at)), Optional.<URI>empty());
+        return new HttpSettings(listen(section.need("listen", EXAMPLE)), url);
+    }
+
+    /// A port alone means loopback.
+    private static InetSocketAddress listen(YamlField field) {
+        var match = LISTEN.matcher(field.text(EXAMPLE));
+        var port = match.matches() ? Integer.parseInt(match.group(2)) : 0;
+        if (port < 1 || port > 65535) {
+            throw field.wrong("not PORT or ADDRESS:PORT; write " + EXAMPLE + " for loopback, or 10.0.0.5:" + EXAMPLE);
+        }
+        var host = Optional.ofNullable(match.group(1)).filter(name -> !name.isEmpty() && !name.equals("localhost"));
+        return new InetSocketAddress(address(field, host.orElse("127.0.0.1")), port);
+    }
+
+    private static InetAddress address(YamlField field, String text) {
+        try {
+            return InetAddress.ofLiteral(text);
+        } catch (IllegalArgumentException _) {
+            throw field.wrong("not an IP address; write one such as 10.0.0.5");
+        }
+    }
+
+    private static URI url(YamlField field) {
+        var url = URI.create(field.url("https", "http"));
+        if (url.getRawPath().length() > 1 || url.getRawQuery() != null || url.getRawFragment() != null) {
+            throw field.wrong(
+                    "the page needs a host name of its own, without a path; write https://quorate.example.com");
+        }
+        return URI.create(url.getScheme() + "://" + url.getRawAuthority());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.deploy.config.HttpSettings;
+import dev.quorate.http.HttpListener;
+import dev.quorate.http.OwnNames;
+import dev.quorate.http.Routes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The HTTP listener of the process. It outlives reloads and turns as leader; only its routes change.
+public final class Web implements AutoCloseable {
+
+    private final AtomicReference<Routes> leading = new AtomicReference<>(Routes.NONE);
+    private volatile Routes always = Routes.NONE;
+    private volatile OwnNames names = new OwnNames(List.of());
+
+    private Optional<HttpSettings> settings = Optional.empty();
+    private Optional<HttpListener> listener = Optional.empty();
+
+    /// Opens, moves or closes the listener. One that keeps its address stays open.
+    ///
+    /// - `routes`: answered also while the bot starts, reloads or stands by
+    synchronized void configure(Optional<HttpSettings> now, Routes routes) {
+        always = routes;
+        now.ifPresent(http -> names = http.names());
+        if (!now.map(HttpSettings::listen).equals(settings.map(HttpSettings::listen))) {
+            close();
+            listener = now.map(this::open);
+        }
+        settings = now;
+    }
+
+    /// Answers these routes before the others, until the result is closed.
+    AutoCloseable whileLeading(Routes routes) {
+        leading.set(routes);
+        return () -> leading.compareAndSet(routes, Routes.NONE);
+    }
+
+    private HttpListener open(HttpSettings http) {
+        try {
+            return HttpListener.open(
+                    http.listen(), () -> names, () -> leading.get().and(always));
+        } catch (IOException e) {
+            throw new CannotStart(
+                    "cannot listen at " + http.words() + ": " + e.getMessage()
+                            + ". Free that port, or change `http.listen`.",
+                    e);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        listener.ifPresent(HttpListener::close);
+        listener = Optional.empty();
+        settings = Optional.empty();
+    }
+}
