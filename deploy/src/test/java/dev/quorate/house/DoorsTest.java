@@ -37,6 +37,7 @@ final class DoorsTest {
             "redaction",
             "picture",
             "port",
+            "network",
             "delivery",
             "rehearsal",
             "observe",
@@ -86,6 +87,7 @@ final class DoorsTest {
                         CORE + ".",
                         "java..",
                         "javax.crypto..",
+                        "javax.net.ssl..",
                         "javax.security.auth.x500..",
                         "org.slf4j..",
                         "org.jspecify..")

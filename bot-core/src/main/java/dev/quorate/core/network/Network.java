@@ -1,0 +1,137 @@
+package dev.quorate.core.network;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/// Decides how a service on the web is reached: through which proxy, and trusting which authorities. It is handed to
+/// each client and changes no default of Java, so etcd and SSH cannot get a proxy from it.
+public final class Network {
+    private static final String LOGINS_NOT_SENT = "jdk.http.auth.tunneling.disabledSchemes";
+
+    private final Proxies proxies;
+    private final X509TrustManager trust;
+    private final SSLContext tls;
+
+    private Network(Proxies proxies, X509ExtendedTrustManager authorities) {
+        this.proxies = proxies;
+        trust = new ExplainedTrust(authorities);
+        try {
+            tls = SSLContext.getInstance("TLS");
+            tls.init(null, new TrustManager[] {trust}, null);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has TLS", e);
+        }
+    }
+
+    /// Reads the proxies and the machine's authorities. `caFile` has more authorities.
+    public static Network of(Map<String, String> environment, Optional<Path> caFile) throws Blocked {
+        return new Network(Proxies.of(environment), Authorities.of(environment, Authorities.BUNDLES, caFile));
+    }
+
+    /// Uses only Java's own settings.
+    public static Network ofJava() {
+        return new Network(Proxies.NONE, Authorities.ofJava());
+    }
+
+    /// Java's HTTP client drops a proxy's password unless this is called before the first client is made.
+    public static void allowProxyLogins() {
+        if (System.getProperty(LOGINS_NOT_SENT) == null) {
+            System.setProperty(LOGINS_NOT_SENT, "");
+        }
+    }
+
+    /// `https` and `wss` take `HTTPS_PROXY`; `http` and `ws` take `HTTP_PROXY`.
+    public Optional<WebProxy> proxyFor(URI url) {
+        return proxies.to(Target.of(url));
+    }
+
+    public ProxySelector selector() {
+        return proxies;
+    }
+
+    public SSLContext tls() {
+        return tls;
+    }
+
+    public X509TrustManager trust() {
+        return trust;
+    }
+
+    /// Begins a client of Java. Its requests must begin with `request`.
+    public HttpClient.Builder client() {
+        return HttpClient.newBuilder().proxy(proxies).sslContext(tls);
+    }
+
+    /// Begins a request with the proxy's login. Java's client gives that header to the proxy alone.
+    public HttpRequest.Builder request(URI url) {
+        var request = HttpRequest.newBuilder(url);
+        proxyFor(url).flatMap(WebProxy::authorization).ifPresent(login -> request.header("Proxy-Authorization", login));
+        return request;
+    }
+
+    /// Opens a connection, through the proxy's tunnel and with TLS where the URL needs them. Each of the waits ends
+    /// after `within`. Throws `Blocked` if the proxy or the certificate is the cause.
+    public Socket connect(URI url, Duration within) throws IOException {
+        var target = Target.of(url);
+        var proxy = proxies.to(target);
+        var millis = Math.toIntExact(within.toMillis());
+        var socket = new Socket();
+        try {
+            if (proxy.isPresent()) {
+                new ProxyRequest(proxy.get(), target, within).tunnel(socket);
+            } else {
+                socket.connect(new InetSocketAddress(target.host(), target.port()), millis);
+            }
+            socket.setSoTimeout(millis);
+            var open = target.isTls() ? secured(socket, target) : socket;
+            open.setSoTimeout(0);
+            return open;
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /// Tries the way that a client would take to this URL, and sends the service no secret. Throws as `connect` does.
+    public void tryOut(URI url, Duration within) throws IOException {
+        var proxy = proxyFor(url);
+        if (proxy.isPresent() && "http".equalsIgnoreCase(url.getScheme())) {
+            try (var socket = new Socket()) {
+                new ProxyRequest(proxy.get(), Target.of(url), within).tryPlain(socket);
+            }
+        } else {
+            connect(url, within).close();
+        }
+    }
+
+    private Socket secured(Socket plain, Target target) throws IOException {
+        var socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, target.host(), target.port(), true);
+        var parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        try {
+            socket.startHandshake();
+            return socket;
+        } catch (SSLHandshakeException e) {
+            throw e.getCause() instanceof ExplainedTrust.Refused refused
+                    ? new Blocked(target + ": " + refused.getMessage(), refused.instead)
+                    : e;
+        }
+    }
+}

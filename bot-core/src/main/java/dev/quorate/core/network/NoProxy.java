@@ -1,0 +1,68 @@
+package dev.quorate.core.network;
+
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The hosts that `NO_PROXY` exempts. Nothing is looked up in DNS: a range matches only a URL that has an address.
+record NoProxy(List<String> entries) {
+    private static final Pattern RANGE = Pattern.compile("(.+)/([0-9]{1,3})");
+    private static final Pattern WITH_PORT = Pattern.compile("(\\[.+]|[^:]+):([0-9]{1,5})");
+
+    static NoProxy parse(String value) {
+        return new NoProxy(Arrays.stream(value.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
+                .filter(entry -> !entry.isEmpty())
+                .toList());
+    }
+
+    boolean exempts(Target target) {
+        return entries.stream().anyMatch(entry -> matches(entry, target));
+    }
+
+    private static boolean matches(String entry, Target target) {
+        var range = RANGE.matcher(entry);
+        if (range.matches()) {
+            return address(range.group(1))
+                    .flatMap(network -> address(target.host())
+                            .filter(host -> isWithin(host, network, Integer.parseInt(range.group(2)))))
+                    .isPresent();
+        }
+        var withPort = WITH_PORT.matcher(entry);
+        return withPort.matches()
+                ? Integer.parseInt(withPort.group(2)) == target.port() && covers(withPort.group(1), target.host())
+                : covers(entry, target.host());
+    }
+
+    /// A name covers itself and the names below it, with or without a dot or `*.` before it.
+    private static boolean covers(String pattern, String host) {
+        if (pattern.equals("*")) {
+            return true;
+        }
+        var address = address(host);
+        if (address.isPresent()) {
+            return address.equals(address(pattern));
+        }
+        return ("." + host.replaceFirst("\\.$", "")).endsWith("." + pattern.replaceAll("^\\*?\\.|\\.$", ""));
+    }
+
+    private static boolean isWithin(InetAddress host, InetAddress network, int bits) {
+        var rest = network.getAddress().length * Byte.SIZE - bits;
+        return rest >= 0
+                && host.getAddress().length == network.getAddress().length
+                && new BigInteger(1, host.getAddress())
+                        .shiftRight(rest)
+                        .equals(new BigInteger(1, network.getAddress()).shiftRight(rest));
+    }
+
+    private static Optional<InetAddress> address(String text) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(text));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

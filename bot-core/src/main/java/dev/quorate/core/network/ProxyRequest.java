@@ -1,0 +1,89 @@
+package dev.quorate.core.network;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/// One request to a proxy, with each way of failing in plain words.
+record ProxyRequest(WebProxy proxy, Target target, Duration within) {
+    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
+    private static final int LONGEST_HEAD = 16 << 10;
+
+    /// Connects the socket to the proxy, and has the proxy pass it on to the target.
+    void tunnel(Socket socket) throws Blocked {
+        var status = ask(socket, "CONNECT " + target);
+        if (status >= 500) {
+            throw new Blocked(
+                    proxy + " cannot reach " + target + " (HTTP " + status + ")",
+                    "check that address. If it is inside your network, add " + target.host() + " to NO_PROXY");
+        }
+        if (status / 100 != 2) {
+            throw new Blocked(
+                    proxy + " does not allow " + target + " (HTTP " + status + ")",
+                    "have it allowed there. If it is inside your network, add " + target.host() + " to NO_PROXY");
+        }
+    }
+
+    /// Plain HTTP takes no tunnel. Any answer but a demand for a login may be the target's own.
+    void tryPlain(Socket socket) throws Blocked {
+        var _ = ask(socket, "HEAD http://" + target + "/");
+    }
+
+    private int ask(Socket socket, String request) throws Blocked {
+        String head;
+        try {
+            socket.connect(new InetSocketAddress(proxy.host(), proxy.port()), Math.toIntExact(within.toMillis()));
+            socket.getOutputStream()
+                    .write((request + " HTTP/1.1\r\nHost: " + target + "\r\n"
+                                    + proxy.authorization()
+                                            .map(login -> "Proxy-Authorization: " + login + "\r\n")
+                                            .orElse("")
+                                    + "\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
+            head = head(socket);
+        } catch (IOException e) {
+            throw new Blocked(
+                    proxy
+                            + (e instanceof UnknownHostException
+                                    ? " is not known to DNS"
+                                    : " does not answer (" + e.getMessage() + ")"),
+                    "check that the proxy runs, or correct " + proxy.setting());
+        }
+        var line = STATUS.matcher(head);
+        if (!line.lookingAt()) {
+            throw new Blocked(proxy + " does not answer as a plain HTTP proxy", "correct " + proxy.setting());
+        }
+        var status = Integer.parseInt(line.group(1));
+        // tinyproxy answers a wrong password with 401.
+        if (status == 407 || (status == 401 && request.startsWith("CONNECT"))) {
+            throw new Blocked(
+                    proxy + (proxy.login().isPresent() ? " refuses the user and password" : " asks for a login"),
+                    "write " + proxy.setting() + "=http://USER:PASSWORD@HOST:PORT. The proxy must accept Basic logins");
+        }
+        return status;
+    }
+
+    /// Reads byte by byte, because what follows the head belongs to the tunnel.
+    private String head(Socket socket) throws IOException {
+        var end = System.nanoTime() + within.toNanos();
+        var head = new StringBuilder();
+        while (head.length() < LONGEST_HEAD && head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
+            var left = Duration.ofNanos(end - System.nanoTime()).toMillis();
+            if (left <= 0) {
+                throw new SocketTimeoutException("Read timed out");
+            }
+            socket.setSoTimeout(Math.toIntExact(left));
+            var next = socket.getInputStream().read();
+            if (next < 0) {
+                break;
+            }
+            head.append((char) next);
+        }
+        return head.toString();
+    }
+}

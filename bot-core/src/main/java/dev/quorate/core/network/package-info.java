@@ -1,0 +1,6 @@
+/// The way to services on the web: which proxy to use, and which certificate authorities to trust. etcd and SSH never
+/// go this way.
+@NullMarked
+package dev.quorate.core.network;
+
+import org.jspecify.annotations.NullMarked;
