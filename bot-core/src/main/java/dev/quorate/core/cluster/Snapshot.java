@@ -1,26 +1,61 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// A backup file that was verified when it was written: its trailing SHA-256 matches its content. `bytes` is the
 /// file's size. `revision` is at least the store's revision when the stream began.
 ///
 /// - `alarms`: those stored in it. A cluster that is restored from it starts with them raised
-public record Snapshot(Instant at, String path, long bytes, String sha256, long revision, List<Alarm> alarms) {
+public record Snapshot(
+        Instant at, String path, long bytes, String sha256, long revision, List<Alarm> alarms, Provenance provenance) {
+
     public Snapshot {
         alarms = List.copyOf(alarms);
+    }
+
+    public Snapshot(Instant at, String path, long bytes, String sha256, long revision, List<Alarm> alarms) {
+        this(at, path, bytes, sha256, revision, alarms, Provenance.OF_A_PLAN);
     }
 
     public Snapshot(Instant at, String path, long bytes, String sha256, long revision) {
         this(at, path, bytes, sha256, revision, List.of());
     }
 
+    /// Returns the newest of these snapshots that a drill has restored. `proof()` says when.
+    public static Optional<Snapshot> lastRestored(List<Snapshot> snapshots) {
+        return snapshots.stream().filter(one -> one.is(Proof.Kind.RESTORED)).max(Comparator.comparing(Snapshot::at));
+    }
+
     public Snapshot with(List<Alarm> stored) {
-        return new Snapshot(at, path, bytes, sha256, revision, stored);
+        return new Snapshot(at, path, bytes, sha256, revision, stored, provenance);
+    }
+
+    public Snapshot with(Provenance known) {
+        return new Snapshot(at, path, bytes, sha256, revision, alarms, known);
     }
 
     public String fileName() {
         return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    /// Empty until a drill has tested it.
+    public Optional<Proof> proof() {
+        return provenance.proof();
+    }
+
+    public boolean is(Proof.Kind kind) {
+        return proof().filter(proof -> proof.kind() == kind).isPresent();
+    }
+
+    public boolean isScheduled() {
+        return provenance.maker() == Provenance.Maker.SCHEDULE;
+    }
+
+    /// The second place that has a copy of it.
+    public Optional<String> copy() {
+        return provenance.copy();
     }
 }

@@ -88,7 +88,9 @@ public record Trials(EtcdPort etcd, HostPort hosts) {
         return trials.stream()
                 .flatMap(trial -> trial.snapshot().stream())
                 .distinct()
-                .filter(snapshot -> etcd.snapshots().contains(snapshot) && !etcd.isIntact(snapshot))
+                .filter(snapshot ->
+                        etcd.snapshots().stream().map(Snapshot::path).anyMatch(snapshot.path()::equals)
+                                && !etcd.isIntact(snapshot))
                 .toList();
     }
 

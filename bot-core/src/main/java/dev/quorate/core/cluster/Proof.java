@@ -1,0 +1,33 @@
+package dev.quorate.core.cluster;
+
+import java.time.Instant;
+import java.util.OptionalLong;
+
+/// What the last test of a snapshot showed, and when.
+///
+/// - `detail`: a clause for people: what was compared, why it was only read, or what is wrong
+/// - `keys`: how many keys the restored etcd served
+public record Proof(Kind kind, Instant at, String detail, OptionalLong keys) {
+
+    public Proof(Kind kind, Instant at, String detail) {
+        this(kind, at, detail, OptionalLong.empty());
+    }
+
+    public enum Kind {
+        /// A real etcd was restored from it, started, and served its data.
+        RESTORED("restored"),
+        /// Its checksum fits and its pages are a database. No etcd has started from it.
+        READ("read"),
+        DAMAGED("damaged");
+
+        private final String word;
+
+        Kind(String word) {
+            this.word = word;
+        }
+
+        public String word() {
+            return word;
+        }
+    }
+}
