@@ -1,15 +1,32 @@
 package dev.quorate.core.approval;
 
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The rules by risk. Every risk that changes something has one; reading is free.
-public record Policy(Map<Risk, Rule> rules) {
+///
+/// - `clusters`: the clusters whose rules differ from these
+public record Policy(Map<Risk, Rule> rules, Map<ClusterName, Policy> clusters) {
+    /// The risks that have a rule, mildest first.
+    public static final List<Risk> RISKS = List.of(Risk.CHANGING, Risk.DESTRUCTIVE, Risk.DISASTER);
+
+    /// The same rules for all clusters.
+    public Policy(Map<Risk, Rule> rules) {
+        this(rules, Map.of());
+    }
+
     public Policy {
         rules = new EnumMap<>(rules);
+        clusters = Map.copyOf(clusters);
         for (var risk : Risk.values()) {
             if (risk != Risk.READ_ONLY && !rules.containsKey(risk)) {
                 throw new IllegalArgumentException("the policy has no rule for " + risk.word());
@@ -25,6 +42,21 @@ public record Policy(Map<Risk, Rule> rules) {
                 Risk.CHANGING, new Rule(1, oncall, quarter, false, false),
                 Risk.DESTRUCTIVE, new Rule(1, oncall, quarter, true, false),
                 Risk.DISASTER, new Rule(2, oncall, quarter, true, true)));
+    }
+
+    /// Returns the rules that apply in this cluster.
+    public Policy in(ClusterName cluster) {
+        return clusters.getOrDefault(cluster, new Policy(rules));
+    }
+
+    /// Returns the rule that applies to this plan.
+    public Rule rule(Plan plan) {
+        return in(plan.ask().cluster()).rule(plan.risk());
+    }
+
+    /// Groups these clusters by the rules that apply in them, keeping their order.
+    public SequencedMap<Policy, List<ClusterName>> among(List<ClusterName> names) {
+        return names.stream().collect(Collectors.groupingBy(this::in, LinkedHashMap::new, Collectors.toList()));
     }
 
     /// Returns the rule for a risk. A read-only plan gets the mildest rule: no rule lets one person act alone.

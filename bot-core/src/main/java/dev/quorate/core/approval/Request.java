@@ -12,7 +12,7 @@ public record Request(Plan plan, Rule rule, Instant posted, Instant expires, Ori
     }
 
     public static Request of(Plan plan, Policy policy, Instant now, Origin origin) {
-        var rule = policy.rule(plan.risk());
+        var rule = policy.rule(plan);
         return new Request(plan, rule, now, now.plus(rule.expires()), origin);
     }
 

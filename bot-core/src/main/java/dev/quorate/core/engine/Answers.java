@@ -60,6 +60,7 @@ final class Answers {
                         incoming,
                         ApproversText.of(
                                 policy,
+                                rooms.clusters(incoming),
                                 people.whois(incoming.account()).isPresent()
                                         ? Optional.of(people.all())
                                         : Optional.empty()));

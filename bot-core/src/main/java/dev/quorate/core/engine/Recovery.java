@@ -110,7 +110,7 @@ final class Recovery {
     /// rule is the same, reviews the votes, because the configured people may have changed.
     private void compare(Progress waiting) {
         var risk = waiting.request().plan().risk();
-        if (!policy.rule(risk).equals(waiting.request().rule())) {
+        if (!policy.rule(waiting.request().plan()).equals(waiting.request().rule())) {
             ledger.append(
                     waiting.run(),
                     new RunEvent.Closed(

@@ -3,7 +3,7 @@ package dev.quorate.core.notice;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.plan.Risk;
+import dev.quorate.core.cluster.ClusterName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,25 +14,44 @@ public final class ApproversText {
 
     private ApproversText() {}
 
+    /// - `clusters`: those of the room. They are named only if their rules differ
     /// - `people`: empty for an unknown account, which is told no names
-    public static String of(Policy policy, Optional<List<Person>> people) {
+    public static String of(Policy policy, List<ClusterName> clusters, Optional<List<Person>> people) {
         var lines = new ArrayList<String>();
-        for (var risk : List.of(Risk.CHANGING, Risk.DESTRUCTIVE, Risk.DISASTER)) {
-            var rule = policy.rule(risk);
-            lines.add("A " + risk.word() + " plan needs " + rule.approvals()
-                    + (rule.approvals() == 1 ? " approval" : " approvals") + " from " + rule.groups()
-                    + people.map(all -> ": " + names(rule, all)).orElse("") + ".");
+        var groups = policy.among(clusters);
+        if (groups.size() > 1) {
+            groups.forEach((rules, names) -> {
+                lines.add("In " + few(names.stream().map(ClusterName::value).toList()) + ":");
+                lines.addAll(lines(rules, people));
+            });
+        } else {
+            lines.addAll(lines(groups.isEmpty() ? policy : groups.firstEntry().getKey(), people));
         }
         lines.add("Nobody can approve their own plan.");
         return String.join("\n", lines);
     }
 
+    private static List<String> lines(Policy policy, Optional<List<Person>> people) {
+        var lines = new ArrayList<String>();
+        for (var risk : Policy.RISKS) {
+            var rule = policy.rule(risk);
+            lines.add("A " + risk.word() + " plan needs " + rule.approvals()
+                    + (rule.approvals() == 1 ? " approval" : " approvals") + " from " + rule.groups()
+                    + people.map(all -> ": " + names(rule, all)).orElse("") + ".");
+        }
+        return lines;
+    }
+
     private static String names(Rule rule, List<Person> people) {
         var names =
                 people.stream().filter(rule::allows).map(Person::name).sorted().toList();
+        return names.isEmpty() ? "nobody is in that group" : few(names);
+    }
+
+    private static String few(List<String> names) {
         if (names.size() > MOST_NAMES) {
             return String.join(", ", names.subList(0, MOST_NAMES)) + " and " + (names.size() - MOST_NAMES) + " more";
         }
-        return names.isEmpty() ? "nobody is in that group" : String.join(", ", names);
+        return String.join(", ", names);
     }
 }

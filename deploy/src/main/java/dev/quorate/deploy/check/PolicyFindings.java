@@ -1,26 +1,41 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
-import dev.quorate.core.plan.Risk;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.deploy.config.Configuration;
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Checks whether there are enough approvers, even when one of them is the person who asks.
 final class PolicyFindings {
+    private static final int MOST_NAMED = 3;
+
     private PolicyFindings() {}
 
     static List<CheckLine> of(Configuration configuration) {
-        return Arrays.stream(Risk.values())
-                .filter(risk -> risk != Risk.READ_ONLY)
-                .map(risk -> rule(configuration, risk))
+        var groups = configuration
+                .policy()
+                .among(configuration.clusters().stream()
+                        .map(cluster -> cluster.inventory().name())
+                        .toList());
+        return groups.entrySet().stream()
+                .flatMap(group -> Policy.RISKS.stream()
+                        .map(risk -> rule(
+                                configuration,
+                                risk.word() + (groups.size() > 1 ? " in " + named(group.getValue()) : ""),
+                                group.getKey().rule(risk))))
                 .toList();
     }
 
-    private static CheckLine rule(Configuration configuration, Risk risk) {
-        var rule = configuration.policy().rule(risk);
+    private static String named(List<ClusterName> clusters) {
+        return clusters.stream().limit(MOST_NAMED).map(ClusterName::value).collect(Collectors.joining(", "))
+                + (clusters.size() > MOST_NAMED ? " and " + (clusters.size() - MOST_NAMED) + " more" : "");
+    }
+
+    private static CheckLine rule(Configuration configuration, String name, Rule rule) {
         var allowed = configuration.people().countIn(rule.from());
-        var what = "policy " + risk.word() + ": needs " + rule.approvals()
+        var what = "policy " + name + ": needs " + rule.approvals()
                 + (rule.approvals() == 1 ? " approval" : " approvals") + " from " + groups(rule) + ", which has "
                 + allowed + (allowed == 1 ? " person" : " people");
         if (allowed < rule.approvals()) {

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 /// etcd; `quorate check` takes it.
 final class ClustersSection {
     private static final List<String> KEYS =
-            List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id", "managed-by");
+            List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id", "managed-by", "policy");
     private static final String ENDPOINTS = "[\"http://10.0.1.1:2379\"]";
     private static final String SSH = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
 
@@ -69,8 +69,12 @@ final class ClustersSection {
         return clusters;
     }
 
+    static boolean isName(String name) {
+        return Address.isValid(name) && !name.contains(":");
+    }
+
     private ClusterSettings cluster(String name, YamlField field) {
-        if (!Address.isValid(name) || name.contains(":")) {
+        if (!isName(name)) {
             throw field.wrong("not a valid cluster name; use only letters, digits, dots, dashes and underscores");
         }
         var section = field.section(KEYS);
@@ -147,7 +151,7 @@ final class ClustersSection {
         var secure = endpoints.getFirst().scheme().equals("https");
         var field = section.find("tls");
         if (!secure) {
-            field.ifPresent(tls -> {
+            field.filter(tls -> !tls.inherited()).ifPresent(tls -> {
                 throw tls.wrong("the endpoints are http; write https:// there or remove tls");
             });
             return Optional.empty();

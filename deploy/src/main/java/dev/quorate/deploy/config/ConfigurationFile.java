@@ -1,6 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.notice.Escaped;
+import dev.quorate.deploy.yaml.Defaults;
 import dev.quorate.deploy.yaml.InvalidValue;
 import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.YamlField;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -26,6 +28,7 @@ public final class ConfigurationFile {
             "store-key-file",
             "store-folder",
             "store-lease",
+            "defaults",
             "clusters",
             "people",
             "policy",
@@ -68,8 +71,9 @@ public final class ConfigurationFile {
             mistakes.refuse();
             return value.get();
         } catch (InvalidValue complaint) {
+            var said = new HashSet<String>();
             throw new InvalidValue(complaint.lines().stream()
-                    .distinct()
+                    .filter(line -> said.add(Defaults.withoutHeir(line)))
                     .sorted(Comparator.comparingInt(ConfigurationFile::lineOf))
                     .limit(MOST_MISTAKES)
                     .map(Escaped::line)
@@ -83,10 +87,10 @@ public final class ConfigurationFile {
         var store = mistakes.read(() -> StoreSection.read(top));
         var people = mistakes.read(
                 () -> PeopleSection.read(top.need("people", "{alice: {unix: alice, groups: [etcd-oncall]}}")));
-        var policy = mistakes.read(() -> new PolicySection(root, people).read(top.find("policy")));
+        var merged = mistakes.read(() -> DefaultsSection.clusters(top));
+        var policy = mistakes.read(() -> new PolicySection(root, people).read(top.find("policy"), merged));
         var chats = mistakes.read(() -> ChatsSection.read(top.need("chats", CHATS)));
-        var clusters = mistakes.read(
-                () -> ClustersSection.read(top.need("clusters", "a section with one key for each cluster"), chats));
+        var clusters = mistakes.read(() -> ClustersSection.read(merged.get(), chats));
         var witnesses = mistakes.read(() -> WitnessSection.read(top.find("witness"), chats));
         var http = mistakes.read(() -> top.find("http").map(HttpSection::read));
         mistakes.refuse();

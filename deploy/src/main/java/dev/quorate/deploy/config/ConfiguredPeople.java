@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.port.People;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public final class ConfiguredPeople implements People {
                         .filter(entry -> entry.getKey().chat().equals(LOGINS))
                         .filter(entry -> entry.getValue().name().equals(word))
                         .map(entry -> entry.getKey().id())
-                        .findFirst()
+                        .min(Comparator.naturalOrder())
                         .orElse(word);
     }
 

@@ -25,14 +25,15 @@ final class PeopleSection {
 
     private static final Pattern GROUP = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
+    /// A local name, or one from a directory: `alice@corp.example`, `CORP\bob`, `CORP+carol`.
+    private static final Pattern LOGIN = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}._@\\\\+$-]{0,255}");
+
     /// `chat` is the prefix of an account, such as `unix` in `unix:alice`.
     private record Accounts(String chat, Ids ids) {}
 
     private static final List<Accounts> ACCOUNTS = Stream.concat(
                     ChatKind.all().stream().map(kind -> new Accounts(kind.name(), kind.accounts())),
-                    Stream.of(new Accounts(
-                            "unix",
-                            new Ids(Pattern.compile("[A-Za-z_][A-Za-z0-9._-]{0,31}"), "a login name such as alice"))))
+                    Stream.of(new Accounts("unix", new Ids(LOGIN, "a login name such as alice"))))
             .toList();
 
     private static final List<String> CHATS =
@@ -64,7 +65,11 @@ final class PeopleSection {
         var section = field.section(KEYS);
         var person = new Person(name, groups(section));
         byName.put(name, person);
-        Mistakes.each(ACCOUNTS, kind -> section.find(kind.chat()).ifPresent(account -> add(kind, account, person)));
+        Mistakes.each(
+                ACCOUNTS,
+                kind -> section.find(kind.chat())
+                        .ifPresent(accounts -> Mistakes.each(
+                                accounts.oneOrMore(kind.ids().example()), one -> add(kind, one, person))));
         if (byAccount.values().stream().noneMatch(person::equals)) {
             throw section.lacks("has no account; write at least one of " + String.join(", ", CHATS));
         }
@@ -72,6 +77,9 @@ final class PeopleSection {
 
     private void add(Accounts kind, YamlField field, Person person) {
         var id = field.text(kind.ids().example());
+        if (id.chars().anyMatch(Character::isISOControl)) {
+            throw field.wrong("a backslash in double quotes is an escape; write single quotes, as in 'CORP\\bob'");
+        }
         if (!kind.ids().fit(id)) {
             throw field.wrong(
                     "not an account of " + kind.chat() + "; write " + kind.ids().example());

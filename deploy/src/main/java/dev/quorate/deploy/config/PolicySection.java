@@ -2,21 +2,25 @@ package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Reads `policy`: for each risk, the overrides of the default rule. No group may be empty and there must be enough
-/// approvers, so that a rule that nobody can satisfy is found here and not during an incident.
+/// Reads `policy`: for each risk, the overrides of the default rule, and then each cluster's overrides of that. In a
+/// rule
+/// that applies, no group may be empty and there must be enough approvers, so that a rule that nobody can satisfy is
+/// found here and not during an incident.
 final class PolicySection {
     private static final List<String> KEYS = List.of("approvals", "from", "expires", "reason", "type-cluster-name");
     private static final int MOST_APPROVALS = 9;
@@ -31,26 +35,46 @@ final class PolicySection {
         this.people = people;
     }
 
-    Policy read(Optional<YamlField> policy) {
-        var section = policy.map(field -> field.section(Arrays.stream(Risk.values())
-                .filter(risk -> risk != Risk.READ_ONLY)
-                .map(Risk::word)
-                .toList()));
-        var rules = new EnumMap<Risk, Rule>(Risk.class);
-        Mistakes.each(List.of(Risk.values()), risk -> {
-            if (risk != Risk.READ_ONLY) {
-                rules.put(risk, rule(risk, section.flatMap(found -> found.find(risk.word()))));
-            }
-        });
-        return new Policy(rules);
+    /// `clusters` already has the defaults in each cluster.
+    Policy read(Optional<YamlField> policy, Supplier<YamlField> clusters) {
+        var written = written(policy);
+        var common = changed(Policy.standard(), written);
+        var own = new HashMap<ClusterName, Policy>();
+        Mistakes.each(
+                clusters.get().section("one key for each cluster").values().entrySet(), cluster -> {
+                    if (ClustersSection.isName(cluster.getKey())) {
+                        var overrides = written(cluster.getValue().find("policy"));
+                        var rules = changed(common, overrides);
+                        Mistakes.each(
+                                Policy.RISKS,
+                                risk -> refuseEmptyGroups(
+                                        risk,
+                                        rules.rule(risk),
+                                        overrides.getOrDefault(risk, written.getOrDefault(risk, root))));
+                        if (!rules.equals(common)) {
+                            own.put(new ClusterName(cluster.getKey()), rules);
+                        }
+                    }
+                });
+        return new Policy(common.rules(), own);
     }
 
-    private Rule rule(Risk risk, Optional<YamlField> written) {
-        var standard = Policy.standard().rule(risk);
-        var rule = written.map(field -> changed(standard, field.section(KEYS))).orElse(standard);
-        var field = written.orElse(root);
-        refuseEmptyGroups(risk, rule, field);
-        return rule;
+    private static Map<Risk, YamlField> written(Optional<YamlField> policy) {
+        var written = new EnumMap<Risk, YamlField>(Risk.class);
+        policy.map(field -> field.section(Policy.RISKS.stream().map(Risk::word).toList()))
+                .ifPresent(section -> Policy.RISKS.forEach(
+                        risk -> section.find(risk.word()).ifPresent(field -> written.put(risk, field))));
+        return written;
+    }
+
+    private static Policy changed(Policy standard, Map<Risk, YamlField> written) {
+        var rules = new EnumMap<>(standard.rules());
+        Mistakes.each(
+                written.entrySet(),
+                one -> rules.put(
+                        one.getKey(),
+                        changed(standard.rule(one.getKey()), one.getValue().section(KEYS))));
+        return new Policy(rules);
     }
 
     private static Rule changed(Rule standard, Section section) {

@@ -30,5 +30,11 @@ sealed interface Node {
     }
 
     /// Holds the key's own line, because its value may start further down.
-    record Key(int line, Node value) {}
+    ///
+    /// - `inherited`: whether it was written under `defaults`
+    record Key(int line, Node value, boolean inherited) {
+        Key(int line, Node value) {
+            this(line, value, false);
+        }
+    }
 }

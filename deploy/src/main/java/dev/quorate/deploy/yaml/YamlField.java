@@ -17,19 +17,22 @@ import java.util.stream.IntStream;
 
 /// One value in the file and its key path, such as `people.alice.groups` in line 12. Each accessor returns a typed
 /// value or throws a complaint that says what to write.
-public record YamlField(Path file, String keyPath, int line, Node node, Mistakes mistakes) {
+///
+/// - `inherited`: whether the value comes from `defaults`; `line` is then the line there
+public record YamlField(Path file, String keyPath, int line, Node node, Mistakes mistakes, boolean inherited) {
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})([smh])");
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
     /// The whole of a YAML text.
     public static YamlField root(Path file, String text, Mistakes mistakes) {
         return new YamlField(
-                file, "", 1, YamlText.read(file.toString(), SavedText.withoutByteOrderMark(text)), mistakes);
+                file, "", 1, YamlText.read(file.toString(), SavedText.withoutByteOrderMark(text)), mistakes, false);
     }
 
     /// `what` ends in what to write instead.
     public InvalidValue wrong(String what) {
-        return new InvalidValue(file + ":" + line + ": " + (keyPath.isEmpty() ? "" : keyPath + ": ") + what);
+        return new InvalidValue(file + ":" + line + ": "
+                + (keyPath.isEmpty() ? "" : keyPath + (inherited ? Defaults.MARK : "") + ": ") + what);
     }
 
     /// Keeps the mistakes of `part` for the end, and goes on with `instead`, so that they hide no other.
@@ -73,8 +76,24 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
         return new Section(this, values, false);
     }
 
+    /// Returns the value of one key below, ignoring letter case and all other keys.
+    public Optional<YamlField> find(String key) {
+        return node instanceof Node.Keys keys
+                ? keys.byName().entrySet().stream()
+                        .filter(one -> one.getKey().equalsIgnoreCase(key))
+                        .map(one -> below(one.getKey(), one.getValue()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
     private YamlField below(String key, Node.Key at) {
-        return new YamlField(file, keyPath.isEmpty() ? key : keyPath + "." + key, at.line(), at.value(), mistakes);
+        return new YamlField(
+                file,
+                keyPath.isEmpty() ? key : keyPath + "." + key,
+                at.line(),
+                at.value(),
+                mistakes,
+                inherited || at.inherited());
     }
 
     /// Returns the items of a list that must not be empty.
@@ -84,8 +103,13 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
         }
         return IntStream.range(0, nodes.size())
                 .mapToObj(i -> new YamlField(
-                        file, keyPath + "[" + i + "]", nodes.get(i).line(), nodes.get(i), mistakes))
+                        file, keyPath + "[" + i + "]", nodes.get(i).line(), nodes.get(i), mistakes, inherited))
                 .toList();
+    }
+
+    /// Returns the items of a list, or this value if it is no list.
+    public List<YamlField> oneOrMore(String example) {
+        return node instanceof Node.Items ? items(example) : List.of(this);
     }
 
     /// Returns the texts of a list that must not be empty or contain duplicates.

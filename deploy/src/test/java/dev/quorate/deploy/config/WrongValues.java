@@ -62,7 +62,7 @@ final class WrongValues {
                         "store:",
                         "storage:",
                         "1: storage: unknown key; write one of store, store-password-file, store-key-file,"
-                                + " store-folder, store-lease, clusters, people, policy, chats, witness, http"));
+                            + " store-folder, store-lease, defaults, clusters, people, policy, chats, witness, http"));
     }
 
     static Stream<Case> ofClusters() {
@@ -335,7 +335,7 @@ final class WrongValues {
                         "chats:",
                         "chats: {}\nchat:",
                         "18: chat: unknown key; write one of store, store-password-file, store-key-file, store-folder,"
-                                + " store-lease, clusters, people, policy, chats, witness, http"));
+                                + " store-lease, defaults, clusters, people, policy, chats, witness, http"));
     }
 
     static Stream<Case> ofWitnesses() {

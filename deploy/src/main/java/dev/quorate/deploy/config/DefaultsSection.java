@@ -1,0 +1,33 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.deploy.yaml.Defaults;
+import dev.quorate.deploy.yaml.Section;
+import dev.quorate.deploy.yaml.YamlField;
+import java.util.List;
+
+/// Reads `defaults`: any key of a cluster, except those that say which etcd it is. The readers of those keys see only
+/// the merged sections.
+final class DefaultsSection {
+    private static final List<String> IDENTITY = List.of("endpoints", "cluster-id");
+
+    private DefaultsSection() {}
+
+    /// Returns `clusters`, with the defaults in each of them.
+    static YamlField clusters(Section top) {
+        var clusters = top.need("clusters", "a section with one key for each cluster");
+        return top.find("defaults")
+                .map(defaults -> Defaults.under(clusters, checked(defaults)))
+                .orElse(clusters);
+    }
+
+    private static YamlField checked(YamlField defaults) {
+        defaults.section("the keys that the clusters share, such as ssh and rooms")
+                .values()
+                .forEach((key, value) -> {
+                    if (IDENTITY.stream().anyMatch(key::equalsIgnoreCase)) {
+                        throw value.wrong("clusters cannot share this; write it under each cluster");
+                    }
+                });
+        return defaults;
+    }
+}
