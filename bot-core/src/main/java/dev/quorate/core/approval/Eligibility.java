@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Decides whose approval counts, for which plan, and until when. These rules exist only here. They are checked
 /// at each vote and again right before the first change, from the same facts. An unknown fact counts against the
@@ -18,7 +19,8 @@ import java.util.Set;
 /// - **For which plan**: the one whose digest is in the vote, and in the cluster that the vote names, if any.
 /// - **Whose**: as many approvers as the rule requires, plus the asker. Each is a different configured person,
 ///   and still the same person as when they spoke. Their chat vouches for their account, and they can read the
-///   whole plan there. Approvers are in a group of the rule, and none of their accounts was the asker's.
+///   whole plan there. Approvers are in a group of the rule, and none of their accounts was the asker's. No login
+///   stands behind two of them.
 /// - **Until when**: from the posting of the plan until it expires, unless the person withdraws. A run that is
 ///   paused before its first change, or after the plan has expired, needs consent from somebody other than the
 ///   asker.
@@ -41,7 +43,9 @@ public final class Eligibility {
         if (now.person().filter(person -> person.name().equals(name)).isEmpty()) {
             return Optional.of(Flaw.NOT_KNOWN);
         }
-        if (name.equals(request.asker()) || request.origin().accounts().contains(account)) {
+        if (name.equals(request.asker())
+                || request.origin().accounts().contains(account)
+                || request.origin().accounts().contains(Logins.without(account))) {
             return Optional.of(Flaw.ASKER);
         }
         if (now.person().filter(request.rule()::allows).isEmpty()) {
@@ -74,6 +78,8 @@ public final class Eligibility {
             case Vote.No no -> denial(request, no, voter, flaw);
             case Vote.Yes yes ->
                 flaw.flatMap(why -> objection(request, yes, voter, why))
+                        .or(() -> Logins.shared(request, voters(counted), yes.person(), yes.account())
+                                .map(why -> Objections.sharedLogin(request, NOT_COUNTED, why)))
                         .or(() -> inWords(request, counted, yes))
                         .or(() -> absent(request, facts.asker())
                                 .flatMap(why -> Objections.alone(
@@ -200,6 +206,18 @@ public final class Eligibility {
         return person.equals(request.asker())
                 ? absent(request, facts.asker())
                 : lapse(request, person, account, facts.voter(account));
+    }
+
+    /// Returns why a `resume` or `retry` from this account is not another person's consent.
+    public static Optional<Refusal> sharedLogin(
+            Request request, List<Vote> votes, Support support, String person, String account) {
+        return Logins.shared(
+                        request, Stream.concat(voters(votes), support.people().entrySet().stream()), person, account)
+                .map(why -> Objections.sharedLogin(request, "I did nothing.", why));
+    }
+
+    private static Stream<Map.Entry<String, String>> voters(List<Vote> votes) {
+        return votes.stream().map(vote -> Map.entry(vote.person(), vote.account()));
     }
 
     /// Describes who must still consent to a run that is paused before its first change.

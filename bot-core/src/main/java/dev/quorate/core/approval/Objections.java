@@ -46,6 +46,11 @@ final class Objections {
                 "Get somebody else in " + request.rule().groups() + " to say `approve " + brief(request) + "`.");
     }
 
+    static Refusal sharedLogin(Request request, String what, String why) {
+        return new Refusal(
+                what, why, "Get somebody else in " + request.rule().groups() + " to say it from their own login.");
+    }
+
     static Optional<Refusal> outsider(Request request, String person) {
         var groups = request.rule().groups();
         return no(person + " is not in " + groups + ".", "Ask somebody in " + groups + ".");

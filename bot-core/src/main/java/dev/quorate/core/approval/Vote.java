@@ -20,14 +20,15 @@ public sealed interface Vote {
 
     Instant at();
 
-    /// `bob`, or `bob (said by root)` where somebody else spoke for him.
+    /// `bob`; or `bob (said by root)` or `bob (logged in as ubuntu)` where another login was behind it.
     default String speaker() {
         return speaker(person(), account());
     }
 
     static String speaker(String person, String account) {
         var mask = account.lastIndexOf(SAID_BY);
-        return mask < 0 ? person : person + " (" + account.substring(mask + 1) + ")";
+        var from = mask < 0 ? account.indexOf(Logins.BEHIND) : mask;
+        return from < 0 ? person : person + " (" + account.substring(from + 1).strip() + ")";
     }
 
     /// Returns the first vote against a plan. A plan that is stored as denied without one was withdrawn.

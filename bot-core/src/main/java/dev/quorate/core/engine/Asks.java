@@ -74,10 +74,11 @@ final class Asks {
             return;
         }
         var seen = look(queue);
+        var denials = new EarlierDenials(ledger, parts.clock());
         switch (plan(wanted, person.map(Person::name).orElse("nobody"), queue, seen)) {
             case Refusal refusal -> explain(incoming, refusal, seen, person.isPresent());
-            case Plan plan when wanted.preview() -> preview(incoming, plan);
-            case Plan plan -> propose(incoming, plan, queue);
+            case Plan plan when wanted.preview() -> preview(incoming, denials.on(plan, incoming.text()));
+            case Plan plan -> propose(incoming, denials.on(plan, incoming.text()), queue);
         }
     }
 

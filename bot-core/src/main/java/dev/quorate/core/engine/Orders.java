@@ -86,7 +86,9 @@ final class Orders {
     private synchronized void order(
             Incoming incoming, ParsedCommand.Control control, long number, Optional<Refusal> doubt)
             throws InterruptedException {
-        var person = people.whois(incoming.account());
+        // A stop does no harm and must not wait until somebody has left their sudo shell.
+        var person = people.whois(
+                control.order() == ParsedCommand.Order.STOP ? incoming.account().withoutLogin() : incoming.account());
         if (person.isEmpty()) {
             notifier.tell(incoming.place(), UnknownAccounts.told(incoming.account()));
             return;
@@ -99,6 +101,7 @@ final class Orders {
                         ? Optional.of(nothingIn(queue))
                         : objection(holder.get(), control.order(), person.get(), number)
                                 .or(() -> alone(holder.get(), control.order(), person.get()))
+                                .or(() -> sharedLogin(holder.get(), control.order(), person.get(), incoming))
                                 .or(() -> doubt)
                                 .or(() -> overtaken(holder.get(), control.order(), number));
                 if (refusal.isPresent()) {
@@ -196,10 +199,25 @@ final class Orders {
 
     /// Refuses the order if it must come from somebody other than the asker.
     private Optional<Refusal> alone(Progress run, ParsedCommand.Order order, Person person) {
-        return (order == ParsedCommand.Order.RESUME || order == ParsedCommand.Order.RETRY)
-                        && person.name().equals(run.request().asker())
+        return isConsent(order) && person.name().equals(run.request().asker())
                 ? Eligibility.askerAlone(run.request(), run.support(), run.touched(), expiry.isOver(run), word(order))
                 : Optional.empty();
+    }
+
+    private static Optional<Refusal> sharedLogin(
+            Progress run, ParsedCommand.Order order, Person person, Incoming incoming) {
+        return isConsent(order)
+                ? Eligibility.sharedLogin(
+                        run.request(),
+                        run.votes(),
+                        run.support(),
+                        person.name(),
+                        incoming.account().toString())
+                : Optional.empty();
+    }
+
+    private static boolean isConsent(ParsedCommand.Order order) {
+        return order == ParsedCommand.Order.RESUME || order == ParsedCommand.Order.RETRY;
     }
 
     /// Refuses an order that a later stop overtook during a slow account lookup. The run must stay stopped.

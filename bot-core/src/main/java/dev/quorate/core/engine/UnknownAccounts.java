@@ -25,6 +25,14 @@ final class UnknownAccounts {
                             + " here: `allow-as` is off, or that name is not under `people`.",
                     "Have them say it themselves.");
         }
+        if (account.login().isPresent()) {
+            return new Refusal(
+                    what,
+                    "You are logged in as " + account.login().get() + ", and I do not know you as " + account.id()
+                            + ". One login is one person, also after `sudo` or `su`.",
+                    "Say it from your own login. If " + account.id()
+                            + " is yours, have it added to your `unix` under `people`.");
+        }
         return new Refusal(
                 what,
                 "I do not know who " + account + " is.",

@@ -90,6 +90,7 @@ record CardFacts(Card card) {
 
     private List<Row> waiting() {
         var rows = new ArrayList<Row>();
+        plan().denials().forEach(denial -> rows.add(new Row("Denied before", Line.of(denial))));
         remark(Plan.MILDER).ifPresent(cure -> rows.add(new Row(MILDER, Line.prose(cure))));
         loss("will be").ifPresent(rows::add);
         rows.add(why(remark(Plan.CAUSE)));

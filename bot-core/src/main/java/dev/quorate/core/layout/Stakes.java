@@ -39,7 +39,9 @@ record Stakes(Plan plan) {
     private String lossOfRecovery(String host, String verb) {
         // Without that step etcd drops the uncommitted end of the member's own log, if there is one.
         var keepsLog = plan.actions(Action.CommitLog.class).findAny().isPresent()
-                || plan.remarks().stream().anyMatch(remark -> remark.contains(Plan.keepingAllWrites(host)));
+                || plan.remarks().stream()
+                        .filter(remark -> !remark.startsWith(Plan.DENIED))
+                        .anyMatch(remark -> remark.contains(Plan.keepingAllWrites(host)));
         return "Writes that never reached " + host + " " + verb + " lost. That includes "
                 + (plan.start().quorum().holds()
                         ? "all that clients wrote to the other members since those lost their data."

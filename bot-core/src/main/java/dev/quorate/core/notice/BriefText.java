@@ -23,6 +23,7 @@ public final class BriefText {
         lines.add("plan " + plan.digest() + " - " + plan.title() + " - " + run.word() + " - run " + run.run());
         lines.add("asked by " + run.request().asker()
                 + plan.ask().reason().map(why -> " because " + why).orElse("") + decided(run));
+        plan.denials().forEach(denial -> lines.add("denied before: " + denial));
         lines.add("seen: " + seen(run, entries));
         steps(run, lines);
         if (!run.last().isEmpty()) {

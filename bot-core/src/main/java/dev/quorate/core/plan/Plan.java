@@ -36,6 +36,9 @@ public record Plan(
     /// A remark that begins like this is shown as the reason for the plan.
     public static final String CAUSE = "Cause: ";
 
+    /// A remark that begins like this says who has denied the same ask, and is the first thing on the card.
+    public static final String DENIED = "Denied before: ";
+
     public Plan {
         remarks = List.copyOf(remarks);
         focus = List.copyOf(focus);
@@ -46,6 +49,14 @@ public record Plan(
     public Plan remarking(List<String> more) {
         var all = Stream.concat(remarks.stream(), more.stream()).toList();
         return new Plan(title, ask, clusterId, versions, observedAt, fingerprint, start, focus, all, steps);
+    }
+
+    /// Returns the remarks on earlier denials, without their prefix. They quote people.
+    public List<String> denials() {
+        return remarks.stream()
+                .filter(remark -> remark.startsWith(DENIED))
+                .map(remark -> remark.substring(DENIED.length()))
+                .toList();
     }
 
     public Plan with(List<Step> other) {

@@ -1,14 +1,17 @@
 package dev.quorate.core.port;
 
+import dev.quorate.core.approval.Logins;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Vote;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /// Maps accounts to people.
 public interface People {
-    /// Returns empty for an account that the configuration does not map. Such an account cannot decide anything.
+    /// Returns empty for an account that the configuration does not map, or behind which is the login of another
+    /// person. Such an account cannot decide anything.
     Optional<Person> whois(Account account);
 
     /// The person of this name, if the configuration has them.
@@ -23,18 +26,34 @@ public interface People {
     /// An account on a chat, by the chat's own unchangeable id: `slack` and `U024BE7LH`, `unix` and `alice`.
     ///
     /// - `by`: the login that acted as this account, if the configuration allows that (`allow-as`)
-    record Account(String chat, String id, Optional<String> by) {
+    /// - `login`: whom its user logged in as, before `sudo` or `su`. It can take rights away and never gives any,
+    ///   because a user can make one up where the kernel knows none
+    record Account(String chat, String id, Optional<String> by, Optional<String> login) {
         public Account(String chat, String id) {
             this(chat, id, Optional.empty());
+        }
+
+        public Account(String chat, String id, Optional<String> by) {
+            this(chat, id, by, Optional.empty());
         }
 
         /// Parses the output of `words`.
         public static Account of(String chat, String words) {
             var mask = words.lastIndexOf(Vote.SAID_BY);
-            return mask < 0
-                    ? new Account(chat, words)
-                    : new Account(
-                            chat, words.substring(0, mask), Optional.of(words.substring(mask + Vote.SAID_BY.length())));
+            if (mask >= 0) {
+                return new Account(
+                        chat, words.substring(0, mask), Optional.of(words.substring(mask + Vote.SAID_BY.length())));
+            }
+            var parts = words.split(Logins.BEHIND, 2);
+            return new Account(
+                    chat,
+                    parts[0],
+                    Optional.empty(),
+                    Arrays.stream(parts).skip(1).findFirst());
+        }
+
+        public Account withoutLogin() {
+            return new Account(chat, id, by);
         }
 
         /// Parses the output of `toString`.
@@ -43,9 +62,12 @@ public interface People {
             return of(parts[0], parts.length == 2 ? parts[1] : "");
         }
 
-        /// `bob`, or `bob said by root`.
+        /// `bob`, `bob said by root`, or `bob, logged in as alice`.
         public String words() {
-            return id + by.map(Vote.SAID_BY::concat).orElse("");
+            return id
+                    + by.map(Vote.SAID_BY::concat)
+                            .or(() -> login.map(Logins.BEHIND::concat))
+                            .orElse("");
         }
 
         @Override

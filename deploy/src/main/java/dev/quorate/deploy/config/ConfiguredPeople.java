@@ -35,12 +35,19 @@ public final class ConfiguredPeople implements People {
     @Override
     public Optional<Person> whois(Account account) {
         if (account.by().isEmpty()) {
-            return Optional.ofNullable(byAccount.get(account));
+            return Optional.ofNullable(byAccount.get(account.withoutLogin()))
+                    .filter(person ->
+                            account.login().flatMap(this::owner).stream().allMatch(person::equals));
         }
         return allowAs
                 ? Optional.ofNullable(byAccount.get(new Account(account.chat(), account.id())))
                         .or(() -> named(account.id()))
                 : Optional.empty();
+    }
+
+    /// A login that is not listed still counts against somebody of that name, who may have only a chat account here.
+    private Optional<Person> owner(String login) {
+        return Optional.ofNullable(byAccount.get(new Account(LOGINS, login))).or(() -> named(login));
     }
 
     @Override

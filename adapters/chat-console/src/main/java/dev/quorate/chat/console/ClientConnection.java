@@ -132,7 +132,7 @@ final class ClientConnection {
     /// Returns the account. A user who speaks as somebody else is named too, in the room and in the record.
     private People.Account account(Membership at) {
         return at.person().equals(peer.user())
-                ? new People.Account("unix", at.person())
+                ? new People.Account("unix", at.person(), Optional.empty(), peer.login())
                 : new People.Account("unix", at.person(), Optional.of(peer.named()));
     }
 

@@ -4,15 +4,23 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Finds the user who originally logged in, before `sudo` or `su`, for a process. The kernel keeps it in `loginuid` if
-/// PAM has set that. Otherwise sudo leaves it in the environment, which only root and the same user can read.
+/// PAM has set that. Otherwise the user's shell is still among the process's ancestors. As a last resort, sudo leaves
+/// the user in the environment, which only root and the same user can read. Root without a login session is nobody's
+/// login: every container and every service descends from it.
 ///
 /// - `processes`: `/proc`
 record FirstLogin(Path processes) {
     private static final String NOBODY = "4294967295";
+    private static final String ROOT = "0";
+    private static final int MOST_ANCESTORS = 100;
     private static final String SUDO = "SUDO_UID=";
 
     /// Returns the login name, or the user ID if the user has no name.
@@ -21,9 +29,32 @@ record FirstLogin(Path processes) {
         return read(folder.resolve("loginuid"))
                 .map(String::strip)
                 .filter(user -> !user.equals(NOBODY))
-                .or(() -> read(folder.resolve("environ")).flatMap(FirstLogin::bySudo))
-                .filter(user -> user.matches("[0-9]{1,9}"))
+                .or(() -> Stream.concat(
+                                ancestors(folder).reversed().stream(),
+                                read(folder.resolve("environ")).flatMap(FirstLogin::bySudo).stream())
+                        .filter(user -> !user.equals(ROOT))
+                        .findFirst())
+                .filter(user -> user.matches("[0-9]{1,10}"))
                 .map(user -> SystemCalls.userName(Long.parseLong(user)).orElse(user));
+    }
+
+    /// Returns the real user IDs of the parent, of its parent, and so on.
+    private List<String> ancestors(Path process) {
+        var users = new ArrayList<String>();
+        var parent = status(process, "PPid").map(processes::resolve);
+        while (parent.isPresent() && users.size() < MOST_ANCESTORS) {
+            users.add(status(parent.get(), "Uid").orElse(ROOT));
+            parent = status(parent.get(), "PPid").map(processes::resolve);
+        }
+        return users;
+    }
+
+    /// Returns the first number in a line of the file `status`.
+    private static Optional<String> status(Path process, String name) {
+        var line = Pattern.compile("^" + name + ":\\s+(\\d+)", Pattern.MULTILINE | Pattern.UNIX_LINES);
+        return read(process.resolve("status"))
+                .flatMap(text -> line.matcher(text).results().findFirst())
+                .map(found -> found.group(1));
     }
 
     private static Optional<String> bySudo(String environment) {

@@ -1,5 +1,6 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.approval.Logins;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.FileSystems;
@@ -43,6 +44,6 @@ record Peer(String user, boolean root, Optional<String> login) {
 
     /// Returns the display name: `bob`, or `bob, logged in as alice`.
     String named() {
-        return user + login.map(", logged in as "::concat).orElse("");
+        return user + login.map(Logins.BEHIND::concat).orElse("");
     }
 }

@@ -113,7 +113,7 @@ final class ConsoleChatTest {
                 var rawClient = chat.rawClient().in("ops");
                 var other = chat.rawClient().in("ops")) {
             rawClient.send("{\"say\":\"approve 7f3a\"}");
-            assertThat(chat.nextReceived().account()).isEqualTo(new People.Account("unix", "bob"));
+            assertThat(chat.nextReceived().account()).isEqualTo(People.Account.of("unix:bob, logged in as alice"));
             assertThat(other.next().path("who").asText()).isEqualTo("bob, logged in as alice");
         }
     }

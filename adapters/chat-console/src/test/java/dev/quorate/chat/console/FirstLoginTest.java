@@ -27,8 +27,35 @@ final class FirstLoginTest {
 
     @Test
     void where_the_kernel_was_not_told_sudo_has_left_it() throws IOException {
-        process("7", NOBODY, "PATH=/bin\0SUDO_UID=0\0HOME=/\0");
-        assertThat(new FirstLogin(folder).of(7)).contains("root");
+        process("7", NOBODY, "PATH=/bin\0SUDO_UID=199999998\0HOME=/\0");
+
+        assertThat(new FirstLogin(folder).of(7)).contains("199999998");
+    }
+
+    @Test
+    void su_leaves_nothing_but_the_shell_that_it_was_typed_in() throws IOException {
+        process("7", NOBODY, "SUDO_UID=0\0");
+        status(7, 6, 199_999_997);
+        status(6, 5, 0);
+        status(5, 1, 199_999_996);
+        status(1, 0, 0);
+        assertThat(new FirstLogin(folder).of(7)).contains("199999996");
+
+        status(5, 1, 0);
+        assertThat(new FirstLogin(folder).of(7)).isEmpty();
+    }
+
+    @Test
+    void a_user_from_a_directory_has_a_number_of_ten_digits() throws IOException {
+        process("7", "1234401105", "");
+
+        assertThat(new FirstLogin(folder).of(7)).contains("1234401105");
+    }
+
+    private void status(int process, int parent, int user) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve(String.valueOf(process))).resolve("status"),
+                "Name:\tsh\nPPid:\t" + parent + "\nUid:\t" + user + "\t0\t0\t0\n");
     }
 
     @Test

@@ -1,0 +1,80 @@
+package dev.quorate.deploy.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.approval.Eligibility;
+import dev.quorate.core.notice.PostMortem;
+import dev.quorate.core.run.RunState;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Somebody who can use `sudo -u` or `su` is still one person.
+final class OneLoginTest {
+    private static final String TWO = "{changing: {approvals: 2}}";
+    private static final String ASK = "restart member 10.0.1.2";
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alice", "alice2", "carol", "dave"})
+    void nobody_votes_asks_or_resumes_as_somebody_else(String login) throws InterruptedException {
+        try (var bot = new ConfiguredBot(folder, "{}")) {
+            var plan = bot.asks("alice", ASK);
+
+            for (var text : List.of("approve " + plan, "deny " + plan + " because no", ASK, "resume", "retry")) {
+                assertThat(bot.reply("bob, logged in as " + login, text).text())
+                        .contains("You are logged in as " + login, "One login is one person");
+            }
+            assertThat(bot.newest().votes()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_login_that_is_nobodys_speaks_for_one_person_of_a_plan_and_is_on_record() throws InterruptedException {
+        try (var bot = new ConfiguredBot(folder, TWO)) {
+            var plan = bot.asks("alice, logged in as ubuntu", ASK);
+
+            assertThat(bot.reply("bob, logged in as ubuntu", "approve " + plan).text())
+                    .contains("The login unix:ubuntu has already spoken as alice");
+            assertThat(bot.reply("bob, logged in as core", "approve " + plan).text())
+                    .contains("counts");
+            assertThat(bot.reply("carol, logged in as core", "approve " + plan).text())
+                    .contains("The login unix:core has already spoken as bob");
+            assertThat(new PostMortem(bot.newest()).approvers()).isEqualTo("bob (logged in as core)");
+
+            var run = bot.newest();
+            assertThat(Eligibility.sharedLogin(
+                            run.request(), run.votes(), run.support(), "carol", "unix:carol, logged in as ubuntu"))
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void two_logins_of_one_person_are_one_vote() throws InterruptedException {
+        try (var bot = new ConfiguredBot(folder, TWO)) {
+            var plan = bot.asks("bob", ASK);
+
+            assertThat(bot.reply("alice2, logged in as alice", "approve " + plan)
+                            .text())
+                    .contains("counts");
+            assertThat(bot.reply("alice", "approve " + plan).text()).contains("alice has voted already");
+        }
+    }
+
+    @Test
+    void a_plan_waits_under_the_rule_of_its_cluster_and_is_void_when_that_changes() throws InterruptedException {
+        try (var bot = new ConfiguredBot(folder, TWO)) {
+            assertThat(bot.card("alice", ASK).request().rule().approvals()).isEqualTo(2);
+
+            bot.restart(TWO);
+            assertThat(bot.newest().state()).isEqualTo(RunState.WAITING);
+            bot.restart("{}");
+            assertThat(bot.newest().state()).isEqualTo(RunState.VOID);
+        }
+    }
+}
