@@ -11,6 +11,8 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -86,6 +88,16 @@ public record CertificateChain(List<X509Certificate> all) {
             }
         }
         return false;
+    }
+
+    /// Returns the authority of this bundle whose end is the first to harm one of these certificates. An authority that
+    /// was signed again counts with its later end. If none has signed them, returns the one that lasts longest.
+    public CertificateChain reliedOnBy(List<CertificateChain> signed) {
+        var byEnd = Comparator.comparing(CertificateChain::until);
+        return signed.stream()
+                .flatMap(chain -> each().stream().filter(chain::isSignedBy).max(byEnd).stream())
+                .min(byEnd)
+                .orElseGet(() -> Collections.max(each(), byEnd));
     }
 
     private static boolean signs(X509Certificate authority, X509Certificate signed) {

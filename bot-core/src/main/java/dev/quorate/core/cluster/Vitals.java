@@ -70,6 +70,10 @@ public record Vitals(
         return new Vitals(later.credentials, port, later.denial.or(() -> denial), samples, peerPort, resampled);
     }
 
+    public Vitals showingPeers(Contact peer) {
+        return new Vitals(credentials, clientPort, denial, samples, peer, resampled);
+    }
+
     public Vitals sampledAgain(List<Metrics> all, Contact peer) {
         return new Vitals(credentials, clientPort, denial, all, peer, true);
     }

@@ -80,6 +80,9 @@ record Topics(Sentence sentence, Replies replies) {
         if (sentence.has("size", "how much (?:\\S+ )?(?:space|db)") && !sentence.has("disk|memory|cpu")) {
             return Optional.of("size");
         }
+        if (sentence.has("^(?:show |fix )?(?:all |etcd )*certificate$", "(?:when|how long) .*certificate")) {
+            return Optional.of("certificates");
+        }
         if (sentence.has("state")) {
             return Optional.empty();
         }

@@ -20,9 +20,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Certificates that have expired, will soon, or are not valid yet.
 final class CertificateDates implements Detector {
@@ -82,8 +82,11 @@ final class CertificateDates implements Detector {
                                         + ".")
                         .curedBy(renewal(member, soon)));
             }
+            UsedCertificate.links(all).stream()
+                    .filter(link -> isDue(link.until(), seen))
+                    .forEach(link -> found.add(link(member, link)));
         }
-        own(seen).ifPresent(found::add);
+        found.addAll(own(seen));
         return found;
     }
 
@@ -172,7 +175,7 @@ final class CertificateDates implements Detector {
     }
 
     /// If the bot's certificate has expired and a member still answers, then only until the next full handshake.
-    private static Optional<Finding> own(ClusterState seen) {
+    private static List<Finding> own(ClusterState seen) {
         var own = BotCertificates.credentials(seen);
         var identity = own.identity()
                 .flatMap(mine -> mine.certificate()
@@ -185,21 +188,35 @@ final class CertificateDates implements Detector {
                                         new Subject.Bot(),
                                         "My own certificate "
                                                 + mine.certificate().path()
-                                                + (until.isBefore(seen.at()) ? " expired on " : " will expire on ")
-                                                + Utc.day(until) + ".")
+                                                + ends(until, seen))
                                 .curedBy(BotCertificates.renewal(mine, seen))));
-        return identity.or(() -> own.authority()
-                .flatMap(file -> file.content()
-                        .flatMap(bundle -> bundle.each().stream()
-                                .map(CertificateChain::until)
-                                .max(Instant::compareTo))
-                        .filter(until -> isSoon(until, seen))
-                        .map(until -> EXPIRING.at(
-                                        new Subject.Bot(),
-                                        "The authority in my file " + file.path() + " will expire on " + Utc.day(until)
-                                                + ".")
-                                .curedBy(new Cure.ByHand(
-                                        "Renew the cluster's CA on the members, and copy it to that file.")))));
+        var authority = Expiry.authorityOfTheBot(seen)
+                .filter(ca -> isDue(ca.notAfter(), seen))
+                .map(ca -> EXPIRING.at(
+                                new Subject.Bot(), "The authority in my file " + ca.name() + ends(ca.notAfter(), seen))
+                        .curedBy(new Cure.ByHand("Renew the cluster's CA on the members, and copy it to that file.")));
+        return Stream.concat(identity.stream(), authority.stream()).toList();
+    }
+
+    private static Finding link(Patient member, CertificateChain link) {
+        var seen = member.seen();
+        return (link.until().isBefore(seen.at()) ? EXPIRED : EXPIRING)
+                .on(
+                        member.host(),
+                        "On " + member.host() + ", the intermediate authority " + Figures.foreign(link.subject())
+                                + ends(link.until(), seen))
+                .as(link.until().isBefore(seen.at()) ? Severity.WARNING : Severity.NOTE)
+                .meaning("Every certificate that it has signed ends with it.")
+                .curedBy(new Cure.ByHand("Have it signed again, and put it behind the member's own certificate in the"
+                        + " same file. etcd needs no restart."));
+    }
+
+    private static String ends(Instant until, ClusterState seen) {
+        return (until.isBefore(seen.at()) ? " expired on " : " will expire on ") + Utc.day(until) + ".";
+    }
+
+    private static boolean isDue(Instant until, ClusterState seen) {
+        return until.isBefore(seen.at().plus(SOON));
     }
 
     private static boolean isSoon(Instant until, ClusterState seen) {

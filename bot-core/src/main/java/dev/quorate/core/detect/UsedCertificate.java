@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,37 @@ record UsedCertificate(Role role, String name, boolean isFile, Symptoms.Certific
                 && !(member.vitals().clientPort() instanceof Contact.Tls)) {
             found.keySet().retainAll(Set.of(Role.PEER, Role.PEER_CA));
         }
+        narrow(found, Role.CLIENT_CA, Role.SERVER);
+        narrow(found, Role.PEER_CA, Role.PEER);
         return found;
+    }
+
+    /// While an authority is exchanged, its file holds the old and the new one. The dates that count are those of the
+    /// one that has signed the member's certificate.
+    private static void narrow(Map<Role, UsedCertificate> found, Role authority, Role leaf) {
+        var signed = Optional.ofNullable(found.get(leaf)).stream()
+                .flatMap(used -> used.chain().stream())
+                .toList();
+        found.computeIfPresent(
+                authority,
+                (_, ca) -> ca.chain()
+                        .filter(bundle -> bundle.all().size() > 1)
+                        .map(bundle -> bundle.reliedOnBy(signed))
+                        .map(one -> new Symptoms.Certificate(
+                                ca.name(), one.from(), one.until(), ca.facts().names(), ca.chain()))
+                        .map(facts -> new UsedCertificate(authority, ca.name(), true, facts))
+                        .orElse(ca));
+    }
+
+    /// Returns the intermediate authorities that come with these certificates.
+    static List<CertificateChain> links(Collection<UsedCertificate> used) {
+        return used.stream()
+                .filter(one -> !one.isAuthority())
+                .flatMap(one -> one.chain().stream())
+                .flatMap(chain -> chain.each().stream().skip(1))
+                .filter(link -> !link.issuer().equals(link.subject()))
+                .distinct()
+                .toList();
     }
 
     static Optional<UsedCertificate> shown(Contact contact, Role role) {

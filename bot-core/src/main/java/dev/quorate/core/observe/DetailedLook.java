@@ -32,11 +32,15 @@ public record DetailedLook(Watched cluster, Clock clock) {
         if (wanted.contains(Detail.STORED_DATA) && focus.isPresent()) {
             closer = atData(focus.get(), closer);
         }
+        var all = wanted.contains(Detail.VITALS) || wanted.contains(Detail.CERTIFICATES);
         Examiner.Reading stored =
                 wanted.contains(Detail.ALL_STORED_DATA) ? new StoredData(cluster, clock)::in : look -> look;
-        closer = wanted.contains(Detail.CAUSES) || wanted.contains(Detail.VITALS)
-                ? new Examiner(cluster, clock).in(closer, wanted.contains(Detail.VITALS), stored)
+        closer = all || wanted.contains(Detail.CAUSES)
+                ? new Examiner(cluster, clock).in(closer, all, stored)
                 : stored.in(closer);
+        if (wanted.contains(Detail.CERTIFICATES)) {
+            closer = new EndpointExams(cluster, clock).withCertificates(closer);
+        }
         if (wanted.contains(Detail.WRITES)) {
             closer = new Writes(cluster.etcd()).in(closer);
         }

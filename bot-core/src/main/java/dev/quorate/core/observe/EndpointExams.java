@@ -3,7 +3,9 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.MetricsUrls;
 import dev.quorate.core.cluster.Url;
@@ -71,6 +73,19 @@ record EndpointExams(Watched cluster, Clock clock) {
         return all;
     }
 
+    /// Adds the handshakes that an examined look still lacks.
+    ClusterState withCertificates(ClusterState seen) throws InterruptedException {
+        var exam = seen.exam();
+        var shaken = each(seen.endpoints(), view -> {
+            var hasFile = exam.of(view.endpoint().address())
+                    .filter(host -> host.certificates().containsKey(HostExam.Role.PEER))
+                    .isPresent();
+            var known = withClientPort(view, seen);
+            return hasFile || isAway(view, known) ? known : known.showingPeers(peerPort(view, seen));
+        });
+        return seen.with(new Examination(exam.hosts(), shaken, exam.runs()));
+    }
+
     private static Set<Part> parts(EndpointView view, boolean sampled, ClusterState seen) {
         var parts = EnumSet.noneOf(Part.class);
         switch (view) {
@@ -101,18 +116,31 @@ record EndpointExams(Watched cluster, Clock clock) {
     /// Adds what the first answer could not wait for. A member that defragments serves its metrics and nothing else.
     private Vitals completed(EndpointView view, ClusterState seen) {
         var endpoint = view.endpoint();
-        var first = seen.exam().of(endpoint).orElse(Vitals.NONE);
-        var missing = missing(view, first);
-        var known = missing.isEmpty() ? first : first.completedBy(cluster.etcd().vitals(endpoint, missing, LATER));
-        if (known.clientPort() instanceof Contact.Unreachable && view instanceof EndpointView.Silent) {
+        var known = withClientPort(view, seen);
+        if (isAway(view, known)) {
             return known;
         }
-        var peer = peerUrl(endpoint, seen)
+        // etcd logs each visit to its peer port as a rejected connection, so the host's files are preferred.
+        var peer = seen.unit(endpoint.address()).isPresent() ? known.peerPort() : peerPort(view, seen);
+        return known.sampledAgain(known.samples().isEmpty() ? sample(endpoint, seen) : known.samples(), peer);
+    }
+
+    private Vitals withClientPort(EndpointView view, ClusterState seen) {
+        var first = seen.exam().of(view.endpoint()).orElse(Vitals.NONE);
+        var missing = missing(view, first);
+        return missing.isEmpty() ? first : first.completedBy(cluster.etcd().vitals(view.endpoint(), missing, LATER));
+    }
+
+    private static boolean isAway(EndpointView view, Vitals known) {
+        return known.clientPort() instanceof Contact.Unreachable && view instanceof EndpointView.Silent;
+    }
+
+    private Contact peerPort(EndpointView view, ClusterState seen) {
+        return peerUrl(view, seen)
                 .map(url -> cluster.etcd()
                         .vitals(url, Set.of(Part.HANDSHAKE), LATER)
                         .clientPort())
                 .orElseGet(Contact.Untried::new);
-        return known.sampledAgain(known.samples().isEmpty() ? sample(endpoint, seen) : known.samples(), peer);
     }
 
     private static Set<Part> missing(EndpointView view, Vitals first) {
@@ -145,17 +173,16 @@ record EndpointExams(Watched cluster, Clock clock) {
         return List.of();
     }
 
-    /// The peer port is tried only where the host's files cannot be read, because etcd logs each such visit as a
-    /// rejected connection. The host is always the endpoint's own.
-    private static Optional<Url> peerUrl(Url endpoint, ClusterState seen) {
-        if (seen.unit(endpoint.address()).isPresent()) {
-            return Optional.empty();
-        }
+    /// The host is always the endpoint's own. Of several members on one host, the one that answers there counts.
+    private static Optional<Url> peerUrl(EndpointView at, ClusterState seen) {
+        var endpoint = at.endpoint();
         var listed = seen.answered().stream()
                 .flatMap(view -> switch (view.reading()) {
                     case EndpointView.Current current -> current.members().stream();
                     case EndpointView.NotCurrent stale -> stale.members().stream();
                 })
+                .filter(member -> !(at instanceof EndpointView.Answered own)
+                        || own.status().memberId().equals(member.id()))
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
         if (listed.isEmpty() && endpoint.port() == USUAL_CLIENT_PORT && isTls(endpoint)) {

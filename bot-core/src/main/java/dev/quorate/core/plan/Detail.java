@@ -12,6 +12,9 @@ public enum Detail {
     HASHES,
     /// What explains a member that is down: its log, its host's disk and memory, certificates, the peer ports.
     CAUSES,
+    /// The certificates of every member and of the bot: from the files, and else from the ports. etcd logs each visit
+    /// to its peer port as a rejected connection, so this is not for every minute.
+    CERTIFICATES,
     /// CAUSES for every member, and a first sample of each one's metrics.
     VITALS
 }

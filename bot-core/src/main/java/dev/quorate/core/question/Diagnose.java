@@ -2,6 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.Expiry;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -71,7 +72,9 @@ public record Diagnose() implements Question {
         var all = Findings.in(second);
         var fresh = all.stream()
                 .filter(finding -> finding.matters()
-                        && before.stream().filter(Finding::matters).noneMatch(finding::isLike))
+                        ? before.stream().filter(Finding::matters).noneMatch(finding::isLike)
+                        // Without a login, only the second sample has the peer port.
+                        : Expiry.isAbout(finding) && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
             return Optional.of(Report.of(List.of(

@@ -101,6 +101,7 @@ class GrammarTest {
                         "logs",
                         "snapshots",
                         "size",
+                        "certificates",
                         "version",
                         "history",
                         "approvers",

@@ -1,0 +1,133 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Expiry;
+import dev.quorate.core.detect.Expiry.What;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Report.Row;
+import dev.quorate.core.finding.Subject;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Target;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// `certificates`: the days left for each certificate that the cluster depends on, and what to do about the first.
+record CertificateList() implements Question {
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("certificates");
+    }
+
+    @Override
+    public String summary() {
+        return "the days left for each member's certificates, the authority and the bot's own";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.CERTIFICATES);
+    }
+
+    @Override
+    public Report answer(Optional<Target> member, ClusterState seen) {
+        var all = Expiry.in(seen);
+        var unread = unread(seen, all);
+        var rows = new ArrayList<>(List.of(Row.headline(headline(seen, all, unread))));
+        var width =
+                all.stream().mapToInt(one -> one.where().word().length()).max().orElse(0);
+        all.stream()
+                .sorted(Comparator.comparing((Expiry one) -> one.where().word()).thenComparing(Expiry::what))
+                .forEach(one -> rows.add(row(one, width, seen.at())));
+        unread.forEach(words -> rows.add(Row.text(words)));
+        var due = Findings.in(seen).stream().filter(Expiry::isAbout).toList();
+        due.stream().findFirst().ifPresent(first -> {
+            rows.add(Row.GAP);
+            rows.addAll(FindingText.whole(first));
+        });
+        return Report.of(rows).about(due).offering(unread.isEmpty() ? List.of() : List.of("diagnose"));
+    }
+
+    private static String headline(ClusterState seen, List<Expiry> all, List<String> unread) {
+        if (all.isEmpty()) {
+            return unread.isEmpty()
+                    ? seen.name() + " uses no TLS."
+                    : "I cannot read the certificates of " + seen.name() + ".";
+        }
+        var expired = all.stream().filter(one -> one.daysLeft(seen.at()) < 0).count();
+        if (expired > 0) {
+            return (expired == 1 ? "A certificate of " : expired + " certificates of ") + seen.name()
+                    + (expired == 1 ? " has" : " have") + " expired.";
+        }
+        return "The first certificate of " + seen.name() + (unread.isEmpty() ? "" : " that I can read") + " expires in "
+                + left(all.getFirst(), seen.at()) + ".";
+    }
+
+    private static Row row(Expiry one, int width, Instant now) {
+        return Row.columns(String.format(
+                Locale.ROOT,
+                "%-" + width + "s  %-11s  %9s  %s  %s",
+                one.where().word(),
+                one.what().words(),
+                left(one, now),
+                LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC),
+                one.name()));
+    }
+
+    private static String left(Expiry one, Instant now) {
+        var days = one.daysLeft(now);
+        if (days < 0) {
+            return "EXPIRED";
+        }
+        return days < 2 ? Duration.between(now, one.notAfter()).toHours() + " h" : days + " days";
+    }
+
+    /// A port that is left out must not pass for one that is in order.
+    private static List<String> unread(ClusterState seen, List<Expiry> all) {
+        var members = seen.health() instanceof ClusterHealth.Clear clear ? clear.members() : seen.lastMemberList();
+        var words = new LinkedHashSet<String>();
+        for (var view : seen.endpoints()) {
+            var host = view.endpoint().address();
+            var isTls = view.endpoint().scheme().equals("https");
+            if (isTls && lacks(all, host, What.CLIENT_PORT)) {
+                words.add("I could not read the certificate of the client port on " + host + ".");
+            }
+            var peersUseTls = members.isEmpty()
+                    ? isTls
+                    : members.stream()
+                            .filter(one -> one.isAt(host))
+                            .flatMap(one -> one.peerUrls().stream())
+                            .anyMatch(url -> url.scheme().equals("https"));
+            if (peersUseTls && lacks(all, host, What.PEER_PORT)) {
+                words.add(
+                        seen.exam().of(view.endpoint()).orElse(Vitals.NONE).peerPort() instanceof Contact.Tls
+                                ? host + " signs the certificate of its peer port itself, as with --peer-auto-tls."
+                                : "I could not read the certificate of the peer port on " + host + ".");
+            }
+        }
+        members.stream()
+                .filter(one -> !seen.asked(one) && !all.isEmpty())
+                .forEach(one -> words.add("I could not read the certificates on " + one.where() + "."));
+        return List.copyOf(words);
+    }
+
+    private static boolean lacks(List<Expiry> all, Address host, What what) {
+        return all.stream().noneMatch(one -> one.what() == what && one.where().equals(new Subject.Host(host)));
+    }
+}
