@@ -3,10 +3,13 @@ package dev.quorate.host;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Parses an `EnvironmentFile=` as systemd does (src/basic/env-file.c), not as a shell script. Comment lines start
-/// with `#` or `;`. Double quotes allow a few escapes, single quotes none. A trailing backslash joins lines.
+/// Parses an `EnvironmentFile=` as systemd does (src/basic/env-file.c), not as a shell script. A carriage return ends
+/// a line too. Comment lines start with `#` or `;`. Quotes count only before a value's first unquoted character; double
+/// ones allow a few escapes, single ones none. A trailing backslash joins lines, and before systemd 254 also comments.
 public final class SettingsFile {
     private static final String ESCAPED_IN_QUOTES = "\"\\`$";
+    private static final String LINE_ENDS = "\r\n";
+    private static final String BLANKS = " \t";
 
     private final String text;
     private final Map<String, String> settings = new LinkedHashMap<>();
@@ -17,107 +20,76 @@ public final class SettingsFile {
     }
 
     public static Map<String, String> read(String text) {
-        var file = new SettingsFile(text.replace("\r\n", "\n"));
-        while (file.at < file.text.length()) {
+        var file = new SettingsFile(text);
+        while (file.at < text.length()) {
             file.line();
         }
         return file.settings;
     }
 
     private void line() {
-        skipBlanks();
-        if (at < text.length() && "#;".indexOf(text.charAt(at)) >= 0) {
-            skipComment();
+        skip(BLANKS + LINE_ENDS);
+        if (isAt("#;")) {
+            while (isInLine()) {
+                at += isAt("\\") ? 2 : 1;
+            }
             return;
         }
         var start = at;
-        while (at < text.length() && text.charAt(at) != '=' && text.charAt(at) != '\n') {
+        while (isInLine() && !isAt("=")) {
             at++;
         }
-        var key = text.substring(start, at).strip();
-        if (at == text.length() || text.charAt(at) == '\n') {
-            at++;
-            return;
+        if (isAt("=")) {
+            var key = text.substring(start, at++).stripTrailing();
+            var value = value();
+            if (isName(key)) {
+                settings.put(key, value);
+            }
         }
-        at++;
-        var value = value();
-        if (isName(key)) {
-            settings.put(key, value);
-        }
-    }
-
-    private void skipBlanks() {
-        while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-            at++;
-        }
-    }
-
-    private void skipComment() {
-        while (at < text.length() && text.charAt(at) != '\n') {
-            at += text.charAt(at) == '\\' ? 2 : 1;
-        }
-        at++;
     }
 
     private String value() {
         var value = new StringBuilder();
-        var keep = 0;
-        skipBlanksOfLine();
-        while (at < text.length() && text.charAt(at) != '\n') {
-            var c = text.charAt(at++);
-            switch (c) {
-                case '\'' -> singleQuoted(value);
-                case '"' -> doubleQuoted(value);
-                case '\\' -> escaped(value);
-                default -> value.append(c);
-            }
-            keep = c == ' ' || c == '\t' ? keep : value.length();
+        for (skip(BLANKS); isAt("'\""); skip(BLANKS)) {
+            quoted(text.charAt(at++), value);
         }
-        at++;
-        value.setLength(keep);
-        return value.toString();
+        var keep = value.length();
+        while (isInLine()) {
+            var blank = isAt(BLANKS);
+            if (!isAt("\\")) {
+                value.append(text.charAt(at));
+            } else if (++at < text.length() && !isAt(LINE_ENDS)) {
+                value.append(text.charAt(at));
+            }
+            at++;
+            keep = blank ? keep : value.length();
+        }
+        return value.substring(0, keep);
     }
 
-    private void skipBlanksOfLine() {
-        while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
+    private void quoted(char quote, StringBuilder value) {
+        for (; at < text.length() && text.charAt(at) != quote; at++) {
+            if (quote == '\'' || !isAt("\\")) {
+                value.append(text.charAt(at));
+            } else if (++at < text.length() && !isAt("\n")) {
+                value.append(isAt(ESCAPED_IN_QUOTES) ? "" : "\\").append(text.charAt(at));
+            }
+        }
+        at++;
+    }
+
+    private void skip(String characters) {
+        while (isAt(characters)) {
             at++;
         }
     }
 
-    private void singleQuoted(StringBuilder value) {
-        while (at < text.length() && text.charAt(at) != '\'') {
-            value.append(text.charAt(at++));
-        }
-        at++;
+    private boolean isAt(String characters) {
+        return at < text.length() && characters.indexOf(text.charAt(at)) >= 0;
     }
 
-    private void doubleQuoted(StringBuilder value) {
-        while (at < text.length() && text.charAt(at) != '"') {
-            var c = text.charAt(at++);
-            if (c == '\\' && at < text.length()) {
-                inQuotes(text.charAt(at++), value);
-            } else {
-                value.append(c);
-            }
-        }
-        at++;
-    }
-
-    private static void inQuotes(char escaped, StringBuilder value) {
-        if (ESCAPED_IN_QUOTES.indexOf(escaped) >= 0) {
-            value.append(escaped);
-        } else if (escaped != '\n') {
-            value.append('\\').append(escaped);
-        }
-    }
-
-    private void escaped(StringBuilder value) {
-        if (at < text.length()) {
-            var c = text.charAt(at++);
-            if (c != '\n') {
-                value.append(c);
-            }
-        }
+    private boolean isInLine() {
+        return at < text.length() && !isAt(LINE_ENDS);
     }
 
     private static boolean isName(String key) {

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.etcd.EtcdAccess;
 import dev.quorate.etcd.EtcdByGeneration;
@@ -45,7 +46,13 @@ public final class Discovery {
     private final Dialog dialog;
     private final Clock clock;
 
-    public record Found(List<Url> endpoints, ClusterId id, Version version, EtcdAccess access) {}
+    /// `inventory` says how the person logs in on the hosts.
+    public record Found(
+            List<Url> endpoints, ClusterId id, Version version, EtcdAccess access, AnsibleInventory inventory) {
+        public Found(List<Url> endpoints, ClusterId id, Version version, EtcdAccess access) {
+            this(endpoints, id, version, access, AnsibleInventory.NONE);
+        }
+    }
 
     public Discovery(Hints hints, Map<String, String> environment, Dialog dialog, Clock clock) {
         this.hints = hints;
@@ -67,7 +74,8 @@ public final class Discovery {
 
     public Found find() throws CannotSetUp {
         var tls = tls();
-        var urls = urls(tls.isPresent());
+        var inventory = FromInventory.read(hints, dialog);
+        var urls = urls(tls.isPresent(), inventory);
         var login = login();
         var failures = new ArrayList<EndpointView.Silent>();
         for (var url : urls) {
@@ -84,7 +92,8 @@ public final class Discovery {
                             endpoints(one, urls, access),
                             one.status().clusterId(),
                             one.status().version(),
-                            access);
+                            access,
+                            inventory);
                 }
                 case EndpointView.Silent silent -> failures.add(silent);
             }
@@ -185,9 +194,9 @@ public final class Discovery {
     }
 
     /// With certificates, plain HTTP is tried only if the user typed that scheme.
-    private List<Url> urls(boolean secure) throws CannotSetUp {
+    private List<Url> urls(boolean secure, AnsibleInventory inventory) throws CannotSetUp {
         var words = hints.endpoints().isEmpty() && hints.inventory().isPresent()
-                ? AnsibleInventory.addresses(hints.inventory().get())
+                ? new FromInventory(inventory, dialog).endpoints()
                 : List.of(hints.endpoints()
                         .or(() -> variable("ENDPOINTS"))
                         .orElse("127.0.0.1")

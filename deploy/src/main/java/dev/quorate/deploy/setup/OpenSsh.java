@@ -15,37 +15,49 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Runs OpenSSH's own programs, because only they read `~/.ssh/config` as the user's `ssh` does. None logs in.
 record OpenSsh(Map<String, String> environment) {
     private static final int SECONDS = 15;
     private static final String READING = "debug1: Reading configuration data ";
 
-    /// `name` is what the person's own `ssh` calls the host.
-    record Login(Address host, String name, String user, int port) {}
+    /// `name` is what the person's own `ssh` calls the host, and `options` what an inventory adds to that call.
+    record Login(Address host, String name, String user, int port, List<String> options) {
+        Login(Address host, String name, String user, int port) {
+            this(host, name, user, port, List.of());
+        }
+    }
 
     /// `line` is for known_hosts.
     record HostKey(String line, String fingerprint) {}
 
     Login login(Address host, Optional<String> user) throws InterruptedException {
-        var direct = settings(host.value());
-        var name = alias(host, direct).orElse(host.value());
-        var said = name.equals(host.value()) ? direct : settings(name);
+        return login(host, user, host, List.of());
+    }
+
+    Login login(Address host, Optional<String> user, Address called, List<String> options) throws InterruptedException {
+        var direct = settings(called.value(), options);
+        var name = alias(called, direct).orElse(called.value());
+        var said = name.equals(called.value()) ? direct : settings(name, options);
         return new Login(
                 host,
                 name,
                 user.or(() -> value(said, "user " + Setup.LOGIN)).orElse("root"),
-                Integer.parseInt(value(said, "port \\d{1,5}").orElse("22")));
+                Integer.parseInt(value(said, "port \\d{1,5}").orElse("22")),
+                options);
     }
 
     /// Under sudo it is the person's configuration that counts, and `ssh` reads it with the person's rights.
-    private List<String> settings(String name) throws InterruptedException {
+    private List<String> settings(String name, List<String> options) throws InterruptedException {
         var person = environment.getOrDefault("SUDO_USER", "");
         var own = Path.of(environment.getOrDefault("HOME", "/"), ".ssh/config");
-        if (!person.isEmpty() && Setup.isRoot()) {
-            return run("runuser", "-u", person, "--", "ssh", "-vG", name);
-        }
-        return Files.exists(own) ? run("ssh", "-F", own.toString(), "-vG", name) : run("ssh", "-vG", name);
+        var ssh = !person.isEmpty() && Setup.isRoot()
+                ? List.of("runuser", "-u", person, "--", "ssh")
+                : Files.exists(own) ? List.of("ssh", "-F", own.toString()) : List.of("ssh");
+        return run(Stream.of(ssh, options, List.of("-vG", name))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
     }
 
     /// Most people write `Host etcd1` with a `HostName`, which `ssh` does not find by the address. It names its files.

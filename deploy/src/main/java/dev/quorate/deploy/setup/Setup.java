@@ -172,6 +172,7 @@ public final class Setup {
 
     private Optional<String> ssh(Discovery.Found found) throws IOException, CannotSetUp, InterruptedException {
         var ssh = new OpenSsh(environment);
+        var inventory = new FromInventory(found.inventory(), dialog);
         var logins = new ArrayList<OpenSsh.Login>();
         var pinned = new LinkedHashMap<OpenSsh.Login, String>();
         if (!choices.noSsh()) {
@@ -180,7 +181,7 @@ public final class Setup {
                             + " shows its key.");
             for (var host :
                     found.endpoints().stream().map(Url::address).distinct().toList()) {
-                var login = ssh.login(host, choices.sshUser());
+                var login = inventory.login(ssh, host, choices.sshUser());
                 logins.add(login);
                 confirmed(login, shown(ssh, login)).ifPresent(key -> pinned.put(login, key.line() + "\n"));
             }
@@ -254,7 +255,8 @@ public final class Setup {
                                 + (login.name().contains(":") ? "\\[" + login.name() + "\\]" : login.name())
                                 + ":" + login.port())
                         .collect(Collectors.joining(" "))
-                + "; do ssh -t ssh://$host 'umask 077; mkdir -p .ssh; printf \"\\nrestrict " + publicKey
+                + "; do ssh" + FromInventory.keys(logins)
+                + " -t ssh://$host 'umask 077; mkdir -p .ssh; printf \"\\nrestrict " + publicKey
                 + "\\n\" >>.ssh/authorized_keys; [ $USER = root ] || sudo -kn true"
                 + " || echo \"$USER ALL=(root) NOPASSWD: ALL\" | sudo tee -a /etc/sudoers.d/quorate'; done";
     }

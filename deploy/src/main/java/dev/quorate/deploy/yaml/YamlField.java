@@ -2,6 +2,7 @@ package dev.quorate.deploy.yaml;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,10 @@ import java.util.stream.IntStream;
 ///
 /// - `inherited`: whether the value comes from `defaults`; `line` is then the line there
 public record YamlField(Path file, String keyPath, int line, Node node, Mistakes mistakes, boolean inherited) {
+    /// A variable of a shell, Kubernetes or a template, or a specifier of systemd, and the rest of that name.
+    private static final Pattern VARIABLE =
+            Pattern.compile("(\\$\\{[^}/]*+}|\\$\\(\\w++\\)|\\$[A-Za-z_]\\w*+|\\{\\{[^}/]*+}}|^%[A-Za-z](?=/))[^/]*+");
+
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})([smh])");
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
@@ -180,11 +185,21 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
             throw wrong("~ is a different folder for each user; write the full path");
         }
         try {
-            var folder = file.toAbsolutePath().getParent();
-            return (folder == null ? Path.of(text) : folder.resolve(text)).normalize();
+            var variable = VARIABLE.matcher(text);
+            // An earlier release took such a name literally, and may have its store there.
+            if (variable.find() && !Files.exists(besideFile(text.substring(0, variable.end())))) {
+                throw wrong("variables are not expanded, so " + variable.group(1)
+                        + " would be taken as a name; write the full path");
+            }
+            return besideFile(text);
         } catch (InvalidPathException e) {
             throw wrong("not a path; write " + example);
         }
+    }
+
+    private Path besideFile(String text) {
+        var folder = file.toAbsolutePath().getParent();
+        return (folder == null ? Path.of(text) : folder.resolve(text)).normalize();
     }
 
     /// Allows the unencrypted scheme only on this machine, for tests and proxies. Elsewhere it would expose a token.

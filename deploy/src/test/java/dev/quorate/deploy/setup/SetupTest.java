@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.etcd.EtcdAccess;
 import java.io.IOException;
@@ -14,46 +15,37 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class SetupTest {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                """
-                \ufeff[all]\r
-                n1 ansible_host=192.0.2.9 ip='10.0.1.1'\r
-                web\r
-                [plane]\r
-                n1 # first\r
-                db[01:02]:2222\r
-                [etcd:children]\r
-                plane\r
-                etcd\r
-                [etcd:vars]\r
-                a=b\r
-                """,
-                "all: {hosts: {web: , n1: {ansible_host: 10.0.1.1}}, children: {etcd_cluster: {hosts: {n1: ,"
-                        + " 'db[01:02]': }}, etcd_clients: {hosts: {web: }}}}"
-            })
-    void an_inventory_gives_the_hosts_of_etcd(String inventory) throws IOException, CannotSetUp {
-        assertThat(AnsibleInventory.addresses(Files.writeString(folder.resolve("hosts"), inventory)))
-                .containsExactly("10.0.1.1", "db01", "db02");
-    }
-
     @Test
-    void of_two_clusters_in_an_inventory_none_is_guessed() throws IOException {
-        var file = Files.writeString(folder.resolve("hosts"), "[etcd_staging]\ns1\n[etcd_prod]\np1\n");
-        assertThatThrownBy(() -> AnsibleInventory.addresses(file)).hasMessageContaining("(etcd_staging, etcd_prod)");
+    void the_logins_of_an_inventory_beat_those_of_the_ssh_config_host_by_host() throws Exception {
+        var file = Files.writeString(folder.resolve("hosts"), """
+            [etcd]
+            n1 ansible_host=10.0.1.1
+            n2 ansible_host=public2 ip=10.0.1.2 ansible_user=admin
+            [etcd:vars]
+            ansible_user=ubuntu
+            ansible_ssh_private_key_file=~/keys/it's mine
+            """);
+        var ssh = new OpenSsh(withSshConfig("User core\nHost public2\n  Port 2202\n"));
+        var inventory = new FromInventory(AnsibleInventory.read(file, 20), silent());
+        var logins = new ArrayList<OpenSsh.Login>();
+        for (var member : List.of("10.0.1.1", "10.0.1.2", "10.0.1.3")) {
+            logins.add(inventory.login(ssh, new Address(member), Optional.empty()));
+        }
+
+        assertThat(logins.stream().map(login -> login.user() + "@" + login.name() + ":" + login.port()))
+                .containsExactly("ubuntu@10.0.1.1:22", "admin@public2:2202", "core@10.0.1.3:22");
+        assertThat(FromInventory.keys(logins)).isEqualTo(" -i '~/keys/it'\\''s mine'");
     }
 
     @Test

@@ -1,0 +1,16 @@
+package dev.quorate.deploy.ansible;
+
+import dev.quorate.core.notice.Escaped;
+
+/// Why an inventory cannot be used, and what to do, in one line.
+public final class BadInventory extends Exception {
+    private static final long serialVersionUID = 1;
+
+    BadInventory(String line) {
+        super(Escaped.line(line));
+    }
+
+    public String line() {
+        return String.valueOf(getMessage());
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorate.deploy.ansible;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+
+/// The hosts that one entry names, as in `db[01:03]:2222`, `db-[a:e:2]` or `[fd00::1]:22`. The port is that of SSH.
+record HostPattern(List<String> names, OptionalInt port) {
+    private static final int MOST = 100_000;
+    private static final int LONGEST = 300;
+    private static final String LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    private static final Pattern IPV6_WITH_PORT = Pattern.compile("\\[(.*:.*:.*)]:(\\d{1,5})");
+    private static final Pattern WITH_PORT = Pattern.compile("((?:[^:\\[\\]]|\\[[^]]*])+):(\\d{1,5})");
+    private static final Pattern RANGE =
+            Pattern.compile("\\[(?:(\\d{0,9}):(\\d{1,9})|([a-zA-Z]):([a-zA-Z]))(?::([1-9]\\d{0,5}))?]");
+
+    /// `where` begins a complaint.
+    static HostPattern of(String text, String where) throws BadInventory {
+        if (text.length() > LONGEST) {
+            throw new BadInventory(where + ": a host's name is longer than " + LONGEST + " characters. Correct it.");
+        }
+        var names = new ArrayList<String>();
+        for (var form : List.of(IPV6_WITH_PORT, WITH_PORT)) {
+            var match = form.matcher(text);
+            if (match.matches()) {
+                expand(match.group(1), names, where);
+                return new HostPattern(names, OptionalInt.of(Integer.parseInt(match.group(2))));
+            }
+        }
+        expand(text, names, where);
+        return new HostPattern(names, OptionalInt.empty());
+    }
+
+    private static void expand(String text, List<String> names, String where) throws BadInventory {
+        if (names.size() >= MOST) {
+            throw new BadInventory(where + ": a range has more than " + MOST + " hosts. Correct it.");
+        }
+        if (!text.contains("[")) {
+            names.add(text);
+            return;
+        }
+        var range = RANGE.matcher(text).region(text.indexOf('['), text.length());
+        if (!range.lookingAt()) {
+            throw notARange(text, where);
+        }
+        var letters = range.group(3) != null;
+        var from = letters ? range.group(3) : range.group(1);
+        var to = letters ? range.group(4) : range.group(2);
+        var first = letters ? LETTERS.indexOf(from) : Integer.parseInt("0" + from);
+        var last = letters ? LETTERS.indexOf(to) : Integer.parseInt(to);
+        var width = from.length() > 1 && from.startsWith("0") ? from.length() : 0;
+        if (first > last || (width > 0 && width != to.length())) {
+            throw notARange(text, where);
+        }
+        for (var at = first; at <= last; at += range.group(5) == null ? 1 : Integer.parseInt(range.group(5))) {
+            var item = letters ? LETTERS.substring(at, at + 1) : Integer.toString(at);
+            expand(
+                    text.substring(0, range.start())
+                            + "0".repeat(Math.max(0, width - item.length()))
+                            + item
+                            + text.substring(range.end()),
+                    names,
+                    where);
+        }
+    }
+
+    private static BadInventory notARange(String text, String where) {
+        return new BadInventory(where + ": " + text + " has no valid range. Write it like db[01:03] or db-[a:c].");
+    }
+}

@@ -1,0 +1,126 @@
+package dev.quorate.deploy.ansible;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.quorate.deploy.yaml.ForeignYaml;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The variables of one host. Of Jinja it knows what needs no running Ansible: `{{ name }}`, `{{ name.key }}` and
+/// `{{ name | default(...) }}`. Everything else is refused with its cause.
+final class HostVariables {
+    private static final int LONGEST = 4096;
+    private static final int MOST_LOOKUPS = 200;
+    private static final String PATH = "[A-Za-z_]\\w*+(?:\\.\\w++|\\['[\\w.-]++']|\\[\"[\\w.-]++\"]|\\[\\d{1,6}])*+";
+    private static final Pattern PLACE = Pattern.compile("(?s)\\{\\{-?(.*?)-?}}");
+    private static final Pattern EXPRESSION = Pattern.compile(
+            "(" + PATH + ")(?:\\s*+\\|\\s*+(?:default|d)\\(\\s*+(?:'([^'\\\\]*+)'|\"([^\"\\\\]*+)\"|(\\d++)|(" + PATH
+                    + "))\\s*+\\))?");
+    private static final Pattern KEY = Pattern.compile("['\"]([\\w.-]++)['\"]|(\\w++)");
+
+    private final String host;
+    private final Map<String, JsonNode> values;
+
+    HostVariables(String host, Map<String, JsonNode> values) {
+        this.host = host;
+        this.values = values;
+    }
+
+    /// The value of the first of `names` that is set. An empty value counts as none.
+    Optional<String> first(String instead, String... names) throws BadInventory {
+        for (var name : names) {
+            var text = new Lookup(name, instead).text(at(name), name).strip();
+            if (!text.isEmpty()) {
+                return Optional.of(text);
+            }
+        }
+        return Optional.empty();
+    }
+
+    BadInventory wrong(String variable, String cause, String instead) {
+        return new BadInventory("I cannot use " + variable + " of " + host + ": " + cause + ". " + instead);
+    }
+
+    private JsonNode at(String path) {
+        var keys = KEY.matcher(path)
+                .results()
+                .map(key -> key.group(1) == null ? key.group(2) : key.group(1))
+                .toList();
+        var node = switch (keys.isEmpty() ? "" : keys.getFirst()) {
+            case "inventory_hostname" -> new TextNode(host);
+            case "inventory_hostname_short" -> new TextNode(host.matches("[\\d.]+") ? host : host.split("\\.", 2)[0]);
+            case String name -> values.getOrDefault(name, MissingNode.getInstance());
+        };
+        for (var key : keys.stream().skip(1).toList()) {
+            node = node.isArray() && key.matches("\\d{1,6}") ? node.path(Integer.parseInt(key)) : node.path(key);
+        }
+        return node;
+    }
+
+    /// The resolution of one variable. A complaint quotes names and never a value, which may be a secret.
+    private final class Lookup {
+        private final String variable;
+        private final String instead;
+        private int lookups;
+
+        Lookup(String variable, String instead) {
+            this.variable = variable;
+            this.instead = instead;
+        }
+
+        String text(JsonNode node, String name) throws BadInventory {
+            if (node.has(ForeignYaml.VAULT)) {
+                throw refused(name + " is encrypted");
+            }
+            var value = node.has("__ansible_unsafe") ? node.path("__ansible_unsafe") : node;
+            if (value.isContainerNode()) {
+                throw refused(name + " is a list or a mapping");
+            }
+            var text = value.asText("");
+            if (text.length() > LONGEST || ++lookups > MOST_LOOKUPS) {
+                throw refused("it is too long, or refers to itself");
+            }
+            if (text.contains("{%")) {
+                throw refused(name + " has a Jinja statement, which only Ansible can evaluate");
+            }
+            var result = new StringBuilder();
+            var done = 0;
+            for (var place : PLACE.matcher(text).results().toList()) {
+                result.append(text, done, place.start())
+                        .append(expression(place.group(1).strip(), name));
+                done = place.end();
+            }
+            return result.append(text, done, text.length()).toString();
+        }
+
+        private String expression(String text, String name) throws BadInventory {
+            var match = EXPRESSION.matcher(text.replace("hostvars[inventory_hostname].", ""));
+            if (!match.matches()) {
+                throw refused(name + " has a Jinja filter, lookup or operator, which only Ansible can evaluate");
+            }
+            var path = match.group(1);
+            // A fact has a value while Ansible runs, so its default would be wrong.
+            if (at(path).isMissingNode() && path.matches("(hostvars|groups|ansible_(?!user|port|host\\b|ssh_)).*")) {
+                throw refused("it needs " + path + ", which only a running Ansible knows");
+            }
+            if (!at(path).isMissingNode()) {
+                return text(at(path), path);
+            }
+            for (var literal = 2; literal <= 4; literal++) {
+                if (match.group(literal) != null) {
+                    return match.group(literal);
+                }
+            }
+            if (match.group(5) != null) {
+                return expression(match.group(5), name);
+            }
+            throw refused("it needs " + path + ", which is not set in the files that I read");
+        }
+
+        private BadInventory refused(String cause) {
+            return wrong(variable, cause, instead);
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package dev.quorate.deploy.ansible;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.deploy.yaml.ForeignYaml;
+import dev.quorate.deploy.yaml.SavedText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/// The files of one inventory: a file or a folder, and the `group_vars` and `host_vars` beside it.
+final class InventoryFiles {
+    private static final int LARGEST = 8 << 20;
+    private static final int MOST_FILES = 5000;
+    private static final String ENCRYPTED = "$ANSIBLE_VAULT;";
+    private static final List<String> ENDINGS = List.of("", ".yml", ".yaml", ".json");
+    private static final Pattern PASSED_OVER = Pattern.compile(
+            "\\..*|(host|group)_vars|vars_plugins|.*(~|\\.(pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))");
+    private static final Pattern OF_TREE = Pattern.compile("(?m)^ *+(?:\\{|[\\w\"'.-]++:(?:\\s|$))");
+    private static final Pattern OF_VARIABLES = Pattern.compile("[^.]*[^.~]|[^.].*\\.(yml|yaml|json)");
+
+    private final Path source;
+    private final Groups groups = new Groups();
+    private final Set<String> unread = new LinkedHashSet<>();
+    private final Map<Path, Map<String, JsonNode>> variables = new HashMap<>();
+    private int listed;
+
+    InventoryFiles(Path source) throws BadInventory {
+        this.source = source;
+        if (!Files.isDirectory(source)) {
+            read(source);
+            return;
+        }
+        var files = below(source, PASSED_OVER.asMatchPredicate().negate());
+        readAll(files.stream().filter(file -> !name(file).endsWith(".ini")).toList());
+        // Ansible before 2.19 passes over *.ini in a folder. Where there is nothing else, they must be meant.
+        if (!groups.hasHosts()) {
+            readAll(files.stream().filter(file -> name(file).endsWith(".ini")).toList());
+        }
+    }
+
+    Groups groups() {
+        return groups;
+    }
+
+    /// Why files were left out, a sentence for each.
+    List<String> unread() {
+        return List.copyOf(unread);
+    }
+
+    /// All variables of a host, by Ansible's precedence.
+    Map<String, JsonNode> variablesOf(String host) throws BadInventory {
+        var all = new HashMap<String, JsonNode>();
+        var names = groups.groupsOf(host);
+        names.forEach(group -> all.putAll(groups.variablesOf(group)));
+        for (var group : names) {
+            all.putAll(beside("group_vars", group));
+        }
+        all.putAll(groups.own(host));
+        all.putAll(beside("host_vars", host));
+        return all;
+    }
+
+    /// Ansible also goes on after a file of a folder that is no inventory.
+    private void readAll(List<Path> files) {
+        for (var file : files) {
+            try {
+                read(file);
+            } catch (BadInventory e) {
+                unread.add(e.line());
+            }
+        }
+    }
+
+    private void read(Path file) throws BadInventory {
+        var text = text(file);
+        if (text.startsWith("#!") && Files.isExecutable(file)) {
+            throw dynamic(file, "is a program");
+        }
+        if (text.startsWith(ENCRYPTED) || name(file).endsWith(".toml")) {
+            throw dynamic(file, text.startsWith(ENCRYPTED) ? "is encrypted" : "is TOML");
+        }
+        var pasted = SavedText.pasted(text);
+        if (pasted.isPresent()) {
+            throw flawed(file, pasted.get());
+        }
+        var yaml = name(file).matches(".*\\.(ya?ml|json)");
+        if (OF_TREE.matcher(text).find() || (yaml && !IniInventory.hasSection(text))) {
+            new TreeInventory(file, groups).read(tree(file, text));
+        } else {
+            IniInventory.read(file, text, groups);
+        }
+    }
+
+    /// The first of NAME, NAME.yml, NAME.yaml and NAME.json counts. It may be a folder.
+    private Map<String, JsonNode> beside(String folder, String name) throws BadInventory {
+        if (!name.matches("[^/\\x00.][^/\\x00]*")) {
+            return Map.of();
+        }
+        var place = Files.isDirectory(source) ? source.resolve(folder) : source.resolveSibling(folder);
+        var found = ENDINGS.stream()
+                .map(ending -> place.resolve(name + ending))
+                .filter(Files::exists)
+                .findFirst();
+        if (found.isEmpty()) {
+            return Map.of();
+        }
+        var known = variables.get(found.get());
+        if (known != null) {
+            return known;
+        }
+        var all = new HashMap<String, JsonNode>();
+        for (var file : Files.isDirectory(found.get())
+                ? below(found.get(), OF_VARIABLES.asMatchPredicate())
+                : List.of(found.get())) {
+            all.putAll(variablesIn(file));
+        }
+        variables.put(found.get(), all);
+        return all;
+    }
+
+    private Map<String, JsonNode> variablesIn(Path file) throws BadInventory {
+        var text = text(file);
+        if (text.startsWith(ENCRYPTED)) {
+            unread.add(file + " is encrypted, so I did not read it.");
+            return Map.of();
+        }
+        var root = tree(file, text);
+        if (!root.isObject() && !root.isMissingNode() && !root.isNull()) {
+            throw new BadInventory(file + " is not a mapping of variables. Write NAME: VALUE, not NAME=VALUE.");
+        }
+        return TreeInventory.entries(root);
+    }
+
+    private List<Path> below(Path folder, Predicate<String> wanted) throws BadInventory {
+        var files = new ArrayList<Path>();
+        try (var entries = Files.list(folder)) {
+            for (var entry : entries.filter(one -> wanted.test(name(one)))
+                    .limit(MOST_FILES + 1)
+                    .sorted()
+                    .toList()) {
+                if (++listed > MOST_FILES) {
+                    throw new BadInventory(
+                            source + " has more than " + MOST_FILES + " files. Name the file that lists the hosts.");
+                }
+                files.addAll(Files.isDirectory(entry) ? below(entry, wanted) : List.of(entry));
+            }
+        } catch (IOException _) {
+            throw new BadInventory(folder + " cannot be read. Check its owner and mode, or use sudo.");
+        }
+        return files;
+    }
+
+    /// Bytes that are not UTF-8 do no harm in a comment, and are refused in a value that is used.
+    private static String text(Path file) throws BadInventory {
+        try {
+            if (!Files.isRegularFile(file) || Files.size(file) > LARGEST) {
+                throw new BadInventory(file
+                        + " is not a file, or is larger than 8 MiB. Name the inventory file that lists the hosts.");
+            }
+            var bytes = Files.readAllBytes(file);
+            var wide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe;
+            return SavedText.withoutByteOrderMark(
+                    new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8));
+        } catch (IOException _) {
+            throw new BadInventory(file + " cannot be read. Check its owner and mode, or use sudo.");
+        }
+    }
+
+    /// JSON comes first, as in Ansible: it may be indented with tabs, and YAML may not.
+    private static JsonNode tree(Path file, String text) throws BadInventory {
+        if (text.stripLeading().startsWith("{")) {
+            try {
+                return new ObjectMapper().readTree(text);
+            } catch (JacksonException _) {
+                // YAML may begin with a brace too.
+            }
+        }
+        try {
+            return ForeignYaml.read(text, ForeignYaml.Twice.LAST_WINS);
+        } catch (ForeignYaml.Malformed e) {
+            throw SavedText.tab(text)
+                    .map(tab -> flawed(file, tab))
+                    .orElseGet(() -> new BadInventory(
+                            file + (e.line().isPresent() ? ":" + e.line().getAsInt() : "")
+                                    + ": not valid YAML or JSON. Check quotes, brackets and indentation."));
+        }
+    }
+
+    private static BadInventory flawed(Path file, SavedText.Flaw flaw) {
+        return new BadInventory(file + ":" + flaw.line() + ": " + flaw.what() + "; " + flaw.instead());
+    }
+
+    static BadInventory dynamic(Path file, String what) {
+        return new BadInventory(file + " " + what + ", which only Ansible can read. Save the output of"
+                + " `ansible-inventory -i " + file + " --list`, and name that file.");
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+}

@@ -1,0 +1,103 @@
+package dev.quorate.deploy.setup;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.deploy.ansible.AnsibleInventory;
+import dev.quorate.deploy.ansible.BadInventory;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What `init` takes from an Ansible inventory: where etcd is, and how the person logs in there.
+final class FromInventory {
+    private final AnsibleInventory inventory;
+    private final Dialog dialog;
+    private final Set<String> said = new HashSet<>();
+
+    FromInventory(AnsibleInventory inventory, Dialog dialog) {
+        this.inventory = inventory;
+        this.dialog = dialog;
+    }
+
+    /// Typed endpoints say which cluster is meant, so beside them an inventory that cannot be used is only mentioned.
+    static AnsibleInventory read(Hints hints, Dialog dialog) throws CannotSetUp {
+        if (hints.inventory().isEmpty()) {
+            return AnsibleInventory.NONE;
+        }
+        try {
+            var inventory = AnsibleInventory.read(hints.inventory().get(), Discovery.MOST_ENDPOINTS);
+            inventory.unread().stream().limit(5).forEach(why -> dialog.say("Left out of the inventory: " + why));
+            return inventory;
+        } catch (BadInventory e) {
+            if (hints.endpoints().isEmpty()) {
+                throw new CannotSetUp(e.line());
+            }
+            dialog.say("I take no logins from the inventory. " + e.line());
+            return AnsibleInventory.NONE;
+        }
+    }
+
+    List<String> endpoints() throws CannotSetUp {
+        var addresses = new LinkedHashSet<String>();
+        try {
+            for (var host : inventory.hosts()) {
+                var address = host.etcdAddress(this::say).value();
+                addresses.add(address.contains(":") ? "[" + address + "]" : address);
+            }
+        } catch (BadInventory e) {
+            throw new CannotSetUp(e.line());
+        }
+        return List.copyOf(addresses);
+    }
+
+    /// The login as Ansible would make it: its options first, then ~/.ssh/config under the name that it uses.
+    OpenSsh.Login login(OpenSsh ssh, Address member, Optional<String> user) throws CannotSetUp, InterruptedException {
+        try {
+            var host = inventory.at(member);
+            return host.isPresent()
+                    ? ssh.login(member, user, host.get().sshName(), host.get().sshOptions(user.isEmpty(), this::say))
+                    : ssh.login(member, user, member, shared(member, user.isEmpty()));
+        } catch (BadInventory e) {
+            throw new CannotSetUp(e.line());
+        }
+    }
+
+    /// A member may advertise an address that the inventory does not have. What all hosts share holds for it too.
+    private List<String> shared(Address member, boolean withUser) throws BadInventory {
+        var all = new ArrayList<List<String>>();
+        for (var host : inventory.hosts()) {
+            all.add(host.sshOptions(withUser, this::say));
+        }
+        if (all.stream().distinct().count() > 1) {
+            say("No host of the inventory has the address " + member + ", and their logins differ. Check the login"
+                    + " for " + member + " below.");
+        }
+        return all.stream()
+                .limit(1)
+                .flatMap(List::stream)
+                .filter(option -> all.stream().allMatch(options -> options.contains(option)))
+                .toList();
+    }
+
+    /// The person's keys, as arguments for a pasted `ssh`. It tries each on every host, and expands `~` itself.
+    static String keys(Collection<OpenSsh.Login> logins) {
+        return logins.stream()
+                .flatMap(login -> login.options().stream())
+                .filter(option -> option.matches("(?i)-oIdentityFile=.*"))
+                .map(option -> option.split("=", 2)[1].replace("\"", ""))
+                .distinct()
+                .map(key -> " -i '" + key.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining());
+    }
+
+    private void say(String line) {
+        if (said.add(line)) {
+            dialog.say(Escaped.line(line));
+        }
+    }
+}
