@@ -34,6 +34,16 @@ install_missing() { # PACKAGE...: installs the first one that apt knows
   return 1
 }
 
+# Prints the path of a real proxy. Its package has no service. Without root it is only unpacked.
+find_tinyproxy() {
+  command -v tinyproxy && return
+  install_missing tinyproxy-bin && command -v tinyproxy && return
+  local folder=$tools/tinyproxy
+  [[ -x $folder/usr/bin/tinyproxy ]] \
+    || (mkdir -p "$folder" && cd "$folder" && apt-get -qq download tinyproxy-bin && dpkg-deb --extract ./*.deb .) >&2 || return
+  echo "$folder/usr/bin/tinyproxy"
+}
+
 # shellcheck source=deploy/tools/java.bash
 source "$root/deploy/tools/java.bash"
 

@@ -22,8 +22,6 @@ import javax.net.ssl.X509TrustManager;
 /// Decides how a service on the web is reached: through which proxy, and trusting which authorities. It is handed to
 /// each client and changes no default of Java, so etcd and SSH cannot get a proxy from it.
 public final class Network {
-    private static final String LOGINS_NOT_SENT = "jdk.http.auth.tunneling.disabledSchemes";
-
     private final Proxies proxies;
     private final X509TrustManager trust;
     private final SSLContext tls;
@@ -47,13 +45,6 @@ public final class Network {
     /// Uses only Java's own settings.
     public static Network ofJava() {
         return new Network(Proxies.NONE, Authorities.ofJava());
-    }
-
-    /// Java's HTTP client drops a proxy's password unless this is called before the first client is made.
-    public static void allowProxyLogins() {
-        if (System.getProperty(LOGINS_NOT_SENT) == null) {
-            System.setProperty(LOGINS_NOT_SENT, "");
-        }
     }
 
     /// `https` and `wss` take `HTTPS_PROXY`; `http` and `ws` take `HTTP_PROXY`.

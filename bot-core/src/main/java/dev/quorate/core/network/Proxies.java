@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 final class Proxies extends ProxySelector {
     static final Proxies NONE = new Proxies(Optional.empty(), Optional.empty(), NoProxy.parse(""));
 
+    private static final NoProxy LOOPBACK = NoProxy.parse("localhost,127.0.0.0/8,::1");
+
     private final Optional<WebProxy> forTls;
     private final Optional<WebProxy> forPlain;
     private final NoProxy exempt;
@@ -51,15 +53,22 @@ final class Proxies extends ProxySelector {
                 .findFirst();
     }
 
+    /// A proxy on another machine would take `localhost` for itself, and see tokens that no TLS protects.
     Optional<WebProxy> to(Target target) {
         return exempt.exempts(target)
                 ? Optional.empty()
-                : (target.isTls() ? forTls : forPlain).or(() -> ofJava(target));
+                : (target.isTls() ? forTls : forPlain)
+                        .or(() -> ofJava(target))
+                        .filter(proxy -> !isLoopback(target.host()) || isLoopback(proxy.host()));
+    }
+
+    private static boolean isLoopback(String host) {
+        return LOOPBACK.exempts(new Target(host.toLowerCase(Locale.ROOT), 0, false));
     }
 
     private static Optional<WebProxy> ofJava(Target target) {
         var scheme = target.isTls() ? "https" : "http";
-        return Stream.ofNullable(ProxySelector.getDefault())
+        return JavaDefaults.selector().stream()
                 .flatMap(java -> java.select(URI.create(scheme + "://" + target)).stream())
                 .filter(proxy -> proxy.type() == Proxy.Type.HTTP)
                 .map(proxy -> (InetSocketAddress) proxy.address())

@@ -4,6 +4,7 @@ import dev.quorate.chat.discord.DiscordChat;
 import dev.quorate.chat.discord.Settings;
 import dev.quorate.chat.discord.api.SetupCheck;
 import dev.quorate.chat.discord.api.Token;
+import dev.quorate.chat.discord.inbound.Gateway;
 import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
@@ -14,12 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// - `guilds`: events from any other guild are ignored
 /// - `apiUrl`: the base of the REST API, with a trailing slash
 /// - `gatewayUrl`: overrides Discord's own
-record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optional<String> gatewayUrl)
+record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optional<String> gatewayUrl, WayOut way)
         implements ChatService {
+    private static final String OWN = "https://discord.com/api/v10/";
     private static final Pattern ID = Pattern.compile("[0-9]{15,20}");
 
     static final ChatKind KIND = new ChatKind(
@@ -33,7 +36,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     }
 
     private static ChatService read(YamlField field) {
-        var section = field.section(List.of("token-file", "guilds", "api-url", "gateway-url"));
+        var section = field.section(List.of("token-file", "guilds", "api-url", "gateway-url", WayOut.KEY));
         var example = "[\"290926798626357999\"]";
         var guilds = section.need("guilds", example);
         guilds.texts(example).stream()
@@ -45,8 +48,9 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
         return new DiscordService(
                 section.secret("token-file", "discord-token"),
                 Set.copyOf(guilds.texts(example)),
-                section.base("api-url").orElse("https://discord.com/api/v10/"),
-                section.find("gateway-url").map(url -> url.url("wss", "ws")));
+                section.base("api-url").orElse(OWN),
+                section.find("gateway-url").map(url -> url.url("wss", "ws")),
+                WayOut.read(section));
     }
 
     @Override
@@ -67,7 +71,7 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
         var discord = new DiscordChat(
-                new Settings(apiUrl, gatewayUrl, token.as(Token::new), guilds),
+                new Settings(apiUrl, gatewayUrl, token.as(Token::new), guilds, way.network()),
                 new DiscordChat.Commands(engine.offers(), engine::candidates),
                 dependencies.of(name()));
         return new Connection("Discord", discord, discord::start, discord::close);
@@ -75,6 +79,9 @@ record DiscordService(SecretFile token, Set<String> guilds, String apiUrl, Optio
 
     @Override
     public List<CheckResult> examine(List<String> rooms, Clock clock) throws IOException {
-        return SetupCheck.of(apiUrl, token.as(Token::new), guilds, rooms, clock);
+        var gateway = gatewayUrl.or(() -> Optional.of(Gateway.Address.OWN).filter(_ -> apiUrl.equals(OWN)));
+        return way.examine(
+                Stream.concat(Stream.of(apiUrl), gateway.stream()).toList(),
+                network -> SetupCheck.of(apiUrl, network, token.as(Token::new), guilds, rooms, clock));
     }
 }

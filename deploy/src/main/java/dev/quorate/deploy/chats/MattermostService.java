@@ -6,6 +6,7 @@ import dev.quorate.chat.mattermost.Settings;
 import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.delivery.CheckResult.Grade;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.deploy.yaml.YamlField;
@@ -13,9 +14,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The Mattermost settings from the configuration.
-record MattermostService(String url, Optional<String> socketUrl, SecretFile token) implements ChatService {
+record MattermostService(String url, Optional<String> socketUrl, SecretFile token, WayOut way) implements ChatService {
     private static final Pattern ID = Pattern.compile("[a-z0-9]{26}");
     static final ChatKind KIND = new ChatKind(
             "mattermost",
@@ -24,12 +26,13 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
             MattermostService::read);
 
     private static ChatService read(YamlField field) {
-        var section = field.section(List.of("url", "token-file", "socket-url"));
+        var section = field.section(List.of("url", "token-file", "socket-url", WayOut.KEY));
         section.need("url", "https://chat.example.com");
         return new MattermostService(
                 section.base("url").orElseThrow(),
                 section.find("socket-url").map(url -> url.url("wss", "ws")),
-                section.secret("token-file", "mattermost-token"));
+                section.secret("token-file", "mattermost-token"),
+                WayOut.read(section));
     }
 
     @Override
@@ -49,13 +52,18 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
 
     @Override
     public Connection connect(Dependencies dependencies, Engine engine) throws IOException {
-        var chat = new MattermostChat(settings(), dependencies.of(name()));
+        var chat = new MattermostChat(settings(way.network()), dependencies.of(name()));
         return new Connection(words(), chat, chat::start, chat::close);
     }
 
     @Override
     public List<CheckResult> examine(List<String> rooms, Clock clock) throws IOException {
-        try (var directory = new Directory(settings())) {
+        return way.examine(
+                Stream.concat(Stream.of(url), socketUrl.stream()).toList(), network -> channels(rooms, network));
+    }
+
+    private List<CheckResult> channels(List<String> rooms, Network network) throws IOException {
+        try (var directory = new Directory(settings(network))) {
             return rooms.stream()
                     .map(room -> directory
                             .examine(room)
@@ -65,7 +73,7 @@ record MattermostService(String url, Optional<String> socketUrl, SecretFile toke
         }
     }
 
-    private Settings settings() throws IOException {
-        return token.as(secret -> new Settings(url, socketUrl, secret));
+    private Settings settings(Network network) throws IOException {
+        return token.as(secret -> new Settings(url, socketUrl, secret, network));
     }
 }

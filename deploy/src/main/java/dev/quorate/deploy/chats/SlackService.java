@@ -18,13 +18,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// - `apiUrl`: the base of the Web API, with a slash at its end
-record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements ChatService {
+record SlackService(Mode mode, SecretFile botToken, String apiUrl, WayOut way) implements ChatService {
     static final ChatKind KIND = new ChatKind(
             "slack",
             new ChatKind.Ids(Pattern.compile("[UW][A-Z0-9]{2,20}"), "a member id such as U024BE7LH"),
             new ChatKind.Ids(Pattern.compile("[CDG][A-Z0-9]{2,20}"), "slack:C024BE91L"),
             SlackService::read);
 
+    private static final String OWN = "https://slack.com/api/";
     private static final Pattern LISTEN = Pattern.compile("(?:\\[[0-9A-Fa-f:]+]|[A-Za-z0-9.-]+):([0-9]{1,5})");
 
     private sealed interface Mode {
@@ -43,8 +44,8 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
     }
 
     private static ChatService read(YamlField field) {
-        var section = field.section(
-                List.of("mode", "bot-token-file", "app-token-file", "listen", "signing-secret-file", "api-url"));
+        var section = field.section(List.of(
+                "mode", "bot-token-file", "app-token-file", "listen", "signing-secret-file", "api-url", WayOut.KEY));
         var mode = section.need("mode", "socket");
         var read = switch (mode.text("socket or http")) {
             case "socket" -> socket(section);
@@ -54,7 +55,8 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
         return new SlackService(
                 read,
                 section.secret("bot-token-file", "slack-bot"),
-                section.base("api-url").orElse("https://slack.com/api/"));
+                section.base("api-url").orElse(OWN),
+                WayOut.read(section));
     }
 
     private static Mode socket(Section section) {
@@ -122,13 +124,23 @@ record SlackService(Mode mode, SecretFile botToken, String apiUrl) implements Ch
                 switch (mode) {
                     case Socket _ -> new Settings.Mode.Socket(secret);
                     case Http http -> new Settings.Mode.Http(http.address(), secret);
-                });
+                },
+                way.network());
         return new SlackChat(settings, dependencies.of(name()));
     }
 
     @Override
     public List<CheckResult> examine(List<String> rooms, Clock clock) throws IOException {
         var appToken = mode instanceof Socket(var file) ? Optional.of(file.as(Token::new)) : Optional.<Token>empty();
-        return SetupCheck.of(apiUrl, botToken.as(Token::new), appToken, rooms);
+        return way.examine(urls(), network -> SetupCheck.of(apiUrl, network, botToken.as(Token::new), appToken, rooms));
+    }
+
+    /// Slack hands out addresses on other hosts for files and sockets, which a proxy may not allow.
+    private List<String> urls() {
+        if (!apiUrl.equals(OWN)) {
+            return List.of(apiUrl);
+        }
+        var files = "https://files.slack.com/";
+        return mode instanceof Socket ? List.of(OWN, files, "wss://wss-primary.slack.com/") : List.of(OWN, files);
     }
 }

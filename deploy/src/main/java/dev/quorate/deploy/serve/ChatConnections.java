@@ -1,6 +1,7 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.network.Blocked;
 import dev.quorate.deploy.chats.ChatService;
 import dev.quorate.deploy.chats.ChatService.Connection;
 import dev.quorate.deploy.chats.ChatService.Dependencies;
@@ -28,6 +29,8 @@ record ChatConnections(List<ChatService> services, Dependencies dependencies) {
         for (var service : services) {
             try {
                 connector.to(service).ifPresent(connections::add);
+            } catch (Blocked e) {
+                throw new CannotStart(e.getMessage() + "; " + e.instead(), e);
             } catch (IOException e) {
                 throw new CannotStart(e.getMessage() + "; write it again", e);
             }

@@ -292,7 +292,7 @@ final class WrongValues {
                         "app-token-file: slack-app",
                         "bot-token: xoxb-1",
                         "18: chats.slack.bot-token: unknown key; write one of mode, bot-token-file, app-token-file,"
-                                + " listen, signing-secret-file, api-url"),
+                                + " listen, signing-secret-file, api-url, ca-file"),
                 wrong(
                         slack,
                         "{mode: http, " + http + "}",

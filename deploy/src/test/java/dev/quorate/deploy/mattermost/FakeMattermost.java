@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.quorate.chat.mattermost.Settings;
 import dev.quorate.contract.FlushingServer;
+import dev.quorate.core.network.Network;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,14 +25,14 @@ import org.java_websocket.WebSocket;
 import org.java_websocket.handshake.ClientHandshake;
 
 /// The part of Mattermost's API v4 that the bot uses, with its refusals. It shares no code with the product.
-final class FakeMattermost extends FlushingServer implements AutoCloseable {
-    static final String TOKEN = "k7w3u5oxa3f1xnbmzg4hs8qe9c";
+public final class FakeMattermost extends FlushingServer implements AutoCloseable {
+    public static final String TOKEN = "k7w3u5oxa3f1xnbmzg4hs8qe9c";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String BOT = id("quorate");
 
     final Map<String, ObjectNode> users = new ConcurrentHashMap<>();
     final ObjectNode channel = JSON.createObjectNode();
-    final List<String> files = new CopyOnWriteArrayList<>();
+    public final List<String> files = new CopyOnWriteArrayList<>();
     /// The number of posts that are stored but answered with a proxy's 502.
     final AtomicInteger answersToLose = new AtomicInteger();
     final AtomicInteger postsToLimit = new AtomicInteger();
@@ -43,7 +44,7 @@ final class FakeMattermost extends FlushingServer implements AutoCloseable {
 
     private record Answer(int status, JsonNode body) {}
 
-    FakeMattermost() throws IOException, InterruptedException {
+    public FakeMattermost() throws IOException, InterruptedException {
         for (var name : List.of("quorate", "alice", "bob", "carol")) {
             users.put(
                     id(name),
@@ -58,18 +59,19 @@ final class FakeMattermost extends FlushingServer implements AutoCloseable {
         listen();
     }
 
-    static String id(String name) {
+    public static String id(String name) {
         return name + "x".repeat(26 - name.length());
     }
 
-    Settings settings(String token) {
+    public Settings settings(String token) {
         return new Settings(
                 "http://127.0.0.1:" + http.getAddress().getPort() + "/",
                 Optional.of("ws://127.0.0.1:" + getPort()),
-                token);
+                token,
+                Network.ofJava());
     }
 
-    synchronized void says(String person, String room, String root, String text, String... props) {
+    public synchronized void says(String person, String room, String root, String text, String... props) {
         var post = JSON.createObjectNode()
                 .put("channel_id", id(room))
                 .put("root_id", root)
@@ -92,7 +94,7 @@ final class FakeMattermost extends FlushingServer implements AutoCloseable {
                 || post.path("root_id").asText().equals(id));
     }
 
-    synchronized boolean isConnected() {
+    public synchronized boolean isConnected() {
         return !sockets.isEmpty();
     }
 

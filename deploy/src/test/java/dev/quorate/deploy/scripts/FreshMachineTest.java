@@ -39,6 +39,7 @@ final class FreshMachineTest {
         program("bin/shellcheck", "exit 0");
         program("bin/go", "exit 0");
         program("bin/jq", "exit 0");
+        program("bin/tinyproxy", "exit 0");
         program("bin/gofmt", "exit 0");
         Files.createDirectories(temporary.resolve("deploy/bench/large.d/load"));
         program("bin/id", "echo 0");

@@ -102,6 +102,20 @@ final class LaunchScriptTest {
     }
 
     @Test
+    void a_proxy_that_slacks_library_cannot_parse_is_passed_in_lower_case() throws IOException, InterruptedException {
+        Files.writeString(java.resolve("bin/java"), "#!/bin/sh\necho \"$HTTPS_PROXY|$https_proxy\"\n");
+        var plain = "http://bot:secret@proxy:3128";
+        var odd = "http://bot:p@ss@[fd00::1]:3128";
+
+        assertThat(run(Map.of("JAVA_HOME", java.toString(), "https_proxy", "", "HTTPS_PROXY", plain), "version")
+                        .said())
+                .isEqualTo(plain + "|\n");
+        assertThat(run(Map.of("JAVA_HOME", java.toString(), "https_proxy", "", "HTTPS_PROXY", odd), "version")
+                        .said())
+                .isEqualTo("|" + odd + "\n");
+    }
+
+    @Test
     void an_older_java_home_is_passed_over() throws IOException, InterruptedException {
         var old = java("old-java", "17.0.9");
         var ended = run(Map.of("JAVA_HOME", old.toString(), "PATH", java + "/bin:" + System.getenv("PATH")), "version");

@@ -40,7 +40,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
 
     public DiscordChat(Settings settings, Commands commands, Needs bot) {
         var breaker = new Breaker(bot.clock());
-        var rest = new Rest(settings.apiUrl(), settings.token(), breaker, bot.clock());
+        var rest = new Rest(settings.apiUrl(), settings.token(), settings.network(), breaker, bot.clock());
         var tokens = new Tokens(bot.clock());
         super(new DiscordClient(rest, tokens), new ComponentRendering(), new DiscordDialect(), bot);
         this.settings = settings;
@@ -62,7 +62,8 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
                 new ButtonViews(cards),
                 tokens,
                 clock);
-        var address = new Gateway.Address(settings.apiUrl(), settings.gatewayUrl(), settings.token());
+        var address =
+                new Gateway.Address(settings.apiUrl(), settings.gatewayUrl(), settings.token(), settings.network());
         var begun = inbound.through(address, rest, breaker);
         begun.start();
         gateway = Optional.of(begun);

@@ -1,6 +1,7 @@
 package dev.quorate.chat.discord;
 
 import dev.quorate.chat.discord.api.Token;
+import dev.quorate.core.network.Network;
 import java.util.Optional;
 import java.util.Set;
 
@@ -9,8 +10,12 @@ import java.util.Set;
 /// - `apiUrl`: the base of the REST API with its slash, `https://discord.com/api/v10/`
 /// - `gatewayUrl`: replaces Discord's own gateway URL
 /// - `guilds`: the ids of the guilds; all other guilds are ignored
-public record Settings(String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds) {
+public record Settings(String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds, Network network) {
     public Settings {
         guilds = Set.copyOf(guilds);
+    }
+
+    public Settings(String apiUrl, Optional<String> gatewayUrl, Token token, Set<String> guilds) {
+        this(apiUrl, gatewayUrl, token, guilds, Network.ofJava());
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.core.delivery.Body;
 import dev.quorate.core.delivery.Result;
+import dev.quorate.core.network.WebProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -28,14 +29,16 @@ final class Rest implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int LONGEST_ANSWER = 16 << 20;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE.dividedBy(2))
-            .build();
+    private final HttpClient http;
     private final Settings settings;
 
     Rest(Settings settings) {
         this.settings = settings;
+        http = settings.network()
+                .client()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(PATIENCE.dividedBy(2))
+                .build();
     }
 
     Result<JsonNode> get(String path) {
@@ -66,14 +69,20 @@ final class Rest implements AutoCloseable {
     }
 
     CompletableFuture<WebSocket> socket(String query, WebSocket.Listener listener) {
-        return http.newWebSocketBuilder()
+        var url = URI.create(settings.socket() + query);
+        var socket = http.newWebSocketBuilder()
                 .header("Authorization", "Bearer " + settings.token())
-                .connectTimeout(PATIENCE)
-                .buildAsync(URI.create(settings.socket() + query), listener);
+                .connectTimeout(PATIENCE);
+        settings.network()
+                .proxyFor(url)
+                .flatMap(WebProxy::authorization)
+                .ifPresent(login -> socket.header("Proxy-Authorization", login));
+        return socket.buildAsync(url, listener);
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(settings.url() + "api/v4/" + path))
+        return settings.network()
+                .request(URI.create(settings.url() + "api/v4/" + path))
                 .header("Authorization", "Bearer " + settings.token());
     }
 

@@ -1,9 +1,10 @@
 package dev.quorate.chat.mattermost;
 
+import dev.quorate.core.network.Network;
 import java.util.Optional;
 
 /// `url` is the server's, with a slash at its end. `socketUrl` is for a server that has its WebSocket elsewhere.
-public record Settings(String url, Optional<String> socketUrl, String token) {
+public record Settings(String url, Optional<String> socketUrl, String token, Network network) {
     public Settings {
         if (!token.matches("[!-~]+")) {
             throw new IllegalArgumentException("not a token");

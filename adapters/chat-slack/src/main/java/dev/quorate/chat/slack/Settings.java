@@ -1,12 +1,17 @@
 package dev.quorate.chat.slack;
 
 import dev.quorate.chat.slack.api.Token;
+import dev.quorate.core.network.Network;
 import java.net.InetSocketAddress;
 
 /// How to reach Slack, and how Slack reaches us.
 ///
 /// - `apiUrl`: the base of the Web API with its slash, `https://slack.com/api/`
-public record Settings(String apiUrl, Token botToken, Mode mode) {
+public record Settings(String apiUrl, Token botToken, Mode mode, Network network) {
+    public Settings(String apiUrl, Token botToken, Mode mode) {
+        this(apiUrl, botToken, mode, Network.ofJava());
+    }
+
     public sealed interface Mode {
         /// The bot opens a socket to Slack, so it needs no listening port.
         record Socket(Token appToken) implements Mode {}

@@ -25,7 +25,7 @@ public final class SlackChat extends RemoteChat<Message> {
     private Optional<Transport> transport = Optional.empty();
 
     public SlackChat(Settings settings, Needs bot) {
-        var api = new WebApi(settings.apiUrl(), settings.botToken(), bot.clock());
+        var api = new WebApi(settings.apiUrl(), settings.botToken(), settings.network(), bot.clock());
         super(api, new BlockRendering(), new SlackDialect(), bot);
         this.settings = settings;
         this.api = api;
@@ -54,7 +54,7 @@ public final class SlackChat extends RemoteChat<Message> {
                 clock,
                 new Surfaces(api, menus, handler, shown, clock));
         var begun = switch (settings.mode()) {
-            case Settings.Mode.Socket(var appToken) -> inbound.bySocket(appToken.secret());
+            case Settings.Mode.Socket(var appToken) -> inbound.bySocket(appToken.secret(), settings.network());
             case Settings.Mode.Http(var listen, var signingSecret) -> inbound.byHttp(listen, signingSecret.secret());
         };
         begun.start();

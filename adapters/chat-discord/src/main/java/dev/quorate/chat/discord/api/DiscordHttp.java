@@ -1,5 +1,7 @@
 package dev.quorate.chat.discord.api;
 
+import dev.quorate.core.network.Network;
+import dev.quorate.core.network.WebProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -8,19 +10,20 @@ import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
 
 /// HTTP to Discord with a timeout on every wait and no automatic retries. Distinguishes a call that was never sent
 /// from one that broke off in flight.
-final class DiscordHttp {
+public final class DiscordHttp {
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration READ = Duration.ofSeconds(15);
     private static final Duration CALL = Duration.ofSeconds(30);
 
     private final OkHttpClient http;
 
-    DiscordHttp(Breaker breaker) {
+    DiscordHttp(Network network, Breaker breaker) {
         Set<okhttp3.Call> underWay = ConcurrentHashMap.newKeySet();
-        http = new OkHttpClient.Builder()
+        http = through(network)
                 .connectTimeout(CONNECT)
                 .readTimeout(READ)
                 .writeTimeout(READ)
@@ -35,6 +38,26 @@ final class DiscordHttp {
                     return chain.proceed(chain.request());
                 })
                 .build();
+    }
+
+    /// Begins a client that takes the network's proxy and authorities.
+    public static OkHttpClient.Builder through(Network network) {
+        return new OkHttpClient.Builder()
+                .proxySelector(network.selector())
+                .proxyAuthenticator((_, refusal) -> withProxyLogin(network, refusal))
+                .sslSocketFactory(network.tls().getSocketFactory(), network.trust());
+    }
+
+    /// Gives the proxy its login once. A second refusal is the answer.
+    private static @Nullable Request withProxyLogin(Network network, Response refusal) {
+        var request = refusal.request();
+        return network.proxyFor(request.url().uri())
+                .flatMap(WebProxy::authorization)
+                .filter(_ -> request.header("Proxy-Authorization") == null)
+                .map(login -> request.newBuilder()
+                        .header("Proxy-Authorization", login)
+                        .build())
+                .orElse(null);
     }
 
     Response send(Request request) throws IOException {

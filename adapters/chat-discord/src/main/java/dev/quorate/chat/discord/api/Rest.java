@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,11 +34,11 @@ public final class Rest implements AutoCloseable {
 
     /// - `apiUrl`: the base of the REST API with its slash, `https://discord.com/api/v10/`
     /// - `breaker`: one for all clients of Discord in this process
-    public Rest(String apiUrl, Token token, Breaker breaker, Clock clock) {
+    public Rest(String apiUrl, Token token, Network network, Breaker breaker, Clock clock) {
         this.apiUrl = apiUrl;
         this.token = token;
         this.clock = clock.steady();
-        http = new DiscordHttp(breaker);
+        http = new DiscordHttp(network, breaker);
         buckets = new Buckets(clock);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.delivery.CheckResult.Grade;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,8 +44,8 @@ public final class SetupCheck {
     ///
     /// - `channels`: the ids of the rooms that clusters are bound to
     public static List<CheckResult> of(
-            String apiUrl, Token token, Set<String> guilds, List<String> channels, Clock clock) {
-        try (var rest = new Rest(apiUrl, token, new Breaker(clock), clock)) {
+            String apiUrl, Network network, Token token, Set<String> guilds, List<String> channels, Clock clock) {
+        try (var rest = new Rest(apiUrl, token, network, new Breaker(clock), clock)) {
             var check = new SetupCheck(rest, apiUrl, Set.copyOf(guilds));
             check.examine(channels);
             return List.copyOf(check.findings);

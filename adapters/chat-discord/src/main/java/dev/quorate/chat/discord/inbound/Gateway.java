@@ -2,13 +2,16 @@ package dev.quorate.chat.discord.inbound;
 
 import com.neovisionaries.ws.client.WebSocketFactory;
 import dev.quorate.chat.discord.api.Breaker;
+import dev.quorate.chat.discord.api.DiscordHttp;
 import dev.quorate.chat.discord.api.Rest;
 import dev.quorate.chat.discord.api.SessionStarts;
 import dev.quorate.chat.discord.api.Token;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.Result;
 import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
+import java.net.URI;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -31,7 +34,6 @@ import net.dv8tion.jda.api.requests.RestConfig;
 import net.dv8tion.jda.api.utils.Compression;
 import net.dv8tion.jda.api.utils.cache.CacheFlag;
 import net.dv8tion.jda.api.utils.messages.MessageRequest;
-import okhttp3.OkHttpClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,8 +50,8 @@ public final class Gateway implements AutoCloseable {
     ///
     /// - `apiUrl`: the base of the REST API with its slash
     /// - `gatewayUrl`: replaces Discord's own gateway URL
-    public record Address(String apiUrl, Optional<String> gatewayUrl, Token token) {
-        private static final String OWN = "wss://gateway.discord.gg/";
+    public record Address(String apiUrl, Optional<String> gatewayUrl, Token token, Network network) {
+        public static final String OWN = "wss://gateway.discord.gg/";
 
         String gateway() {
             return gatewayUrl.orElse(OWN);
@@ -175,9 +177,9 @@ public final class Gateway implements AutoCloseable {
                         address.token().secret(),
                         EnumSet.of(GatewayIntent.GUILD_MESSAGES, GatewayIntent.DIRECT_MESSAGES))
                 .setRestConfig(new RestConfig().setBaseUrl(address.apiUrl()))
-                .setHttpClientBuilder(new OkHttpClient.Builder().addInterceptor(breaker))
+                .setHttpClientBuilder(DiscordHttp.through(address.network()).addInterceptor(breaker))
                 .setSessionController(sessions)
-                .setWebsocketFactory(new WebSocketFactory().setConnectionTimeout((int) TO_CONNECT.toMillis()))
+                .setWebsocketFactory(sockets())
                 .enableCache(CacheFlag.ROLE_TAGS)
                 .setRawEventsEnabled(true)
                 .setCompression(Compression.NONE)
@@ -185,6 +187,18 @@ public final class Gateway implements AutoCloseable {
                 .setMaxReconnectDelay((int) LONGEST_RETRY.toSeconds())
                 .setEnableShutdownHook(false)
                 .addEventListeners((EventListener) event -> happened(event, end), (EventListener) this::handOver);
+    }
+
+    /// JDA takes one factory for all of its sockets, so a resumed session goes the way of the first.
+    private WebSocketFactory sockets() {
+        var sockets = new WebSocketFactory()
+                .setConnectionTimeout((int) TO_CONNECT.toMillis())
+                .setSSLContext(address.network().tls());
+        address.network().proxyFor(URI.create(address.gateway())).ifPresent(proxy -> {
+            var settings = sockets.getProxySettings().setHost(proxy.host()).setPort(proxy.port());
+            proxy.authorization().ifPresent(login -> settings.addHeader("Proxy-Authorization", login));
+        });
+        return sockets;
     }
 
     /// Gives each event its own thread, because the reception may wait for the store or for Discord.

@@ -7,6 +7,7 @@ import dev.quorate.core.delivery.ChatClient.Ours;
 import dev.quorate.core.delivery.ChatClient.Post;
 import dev.quorate.core.delivery.Key;
 import dev.quorate.core.delivery.Result;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +48,7 @@ final class ClientFaultsTest {
     }
 
     private void begin() {
-        rest = new Rest(discord.apiUrl(), new Token(FakeDiscord.TOKEN), new Breaker(clock), clock);
+        rest = new Rest(discord.apiUrl(), new Token(FakeDiscord.TOKEN), Network.ofJava(), new Breaker(clock), clock);
         chatClient = new DiscordClient(rest, new Tokens(clock));
     }
 

@@ -15,6 +15,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import dev.quorate.chat.discord.fake.FakeDiscord;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
@@ -40,12 +41,14 @@ final class DirectoryTest {
     private final WireMockServer server =
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
-    private Rest rest = new Rest("http://127.0.0.1:1/", new Token("unset"), new Breaker(clock), clock);
+    private Rest rest =
+            new Rest("http://127.0.0.1:1/", new Token("unset"), Network.ofJava(), new Breaker(clock), clock);
 
     @BeforeEach
     void start() {
         server.start();
-        rest = new Rest("http://127.0.0.1:" + server.port() + "/", new Token("t"), new Breaker(clock), clock);
+        rest = new Rest(
+                "http://127.0.0.1:" + server.port() + "/", new Token("t"), Network.ofJava(), new Breaker(clock), clock);
         asItShouldBe();
     }
 
@@ -193,7 +196,8 @@ final class DirectoryTest {
     @Test
     void in_a_server_as_discord_has_it_a_member_decides_and_a_webhook_or_a_stranger_does_not() throws Exception {
         try (var discord = FakeDiscord.start(clock);
-                var api = new Rest(discord.apiUrl(), new Token(FakeDiscord.TOKEN), new Breaker(clock), clock)) {
+                var api = new Rest(
+                        discord.apiUrl(), new Token(FakeDiscord.TOKEN), Network.ofJava(), new Breaker(clock), clock)) {
             discord.channel(ROOM);
             discord.person(ANN.id());
             var directory = new Directory(api, Set.of(FakeDiscord.GUILD), clock);

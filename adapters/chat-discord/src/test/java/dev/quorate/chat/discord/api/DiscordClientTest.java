@@ -10,6 +10,7 @@ import dev.quorate.core.delivery.ChatClient.Post;
 import dev.quorate.core.delivery.ChatClient.Upload;
 import dev.quorate.core.delivery.Key;
 import dev.quorate.core.delivery.Result;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +52,7 @@ final class DiscordClientTest {
     }
 
     private Rest rest() {
-        return new Rest(discord.apiUrl(), new Token(FakeDiscord.TOKEN), new Breaker(clock), clock);
+        return new Rest(discord.apiUrl(), new Token(FakeDiscord.TOKEN), Network.ofJava(), new Breaker(clock), clock);
     }
 
     @AfterEach

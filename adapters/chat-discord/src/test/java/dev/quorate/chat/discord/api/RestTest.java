@@ -13,6 +13,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,12 +33,13 @@ final class RestTest {
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final Breaker breaker = new Breaker(clock);
-    private Rest rest = new Rest("http://127.0.0.1:1/api/v10/", new Token(SECRET), breaker, clock);
+    private Rest rest = new Rest("http://127.0.0.1:1/api/v10/", new Token(SECRET), Network.ofJava(), breaker, clock);
 
     @BeforeEach
     void start() {
         server.start();
-        rest = new Rest("http://127.0.0.1:" + server.port() + "/api/v10/", new Token(SECRET), breaker, clock);
+        rest = new Rest(
+                "http://127.0.0.1:" + server.port() + "/api/v10/", new Token(SECRET), Network.ofJava(), breaker, clock);
     }
 
     @AfterEach

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Permission;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Instant;
 import java.util.List;
@@ -95,7 +96,7 @@ final class SetupCheckTest {
     void nobody_there_is_said_with_the_address() {
         var url = discord.apiUrl();
         discord.close();
-        assertThat(SetupCheck.of(url, new Token("t"), Set.of(), List.of(), clock))
+        assertThat(SetupCheck.of(url, Network.ofJava(), new Token("t"), Set.of(), List.of(), clock))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.what()).contains(url));
     }
@@ -138,7 +139,8 @@ final class SetupCheckTest {
     }
 
     private List<String> of(String token, Set<String> guilds, String... rooms) {
-        return SetupCheck.of(discord.apiUrl(), new Token(token), guilds, List.of(rooms), clock).stream()
+        return SetupCheck.of(discord.apiUrl(), Network.ofJava(), new Token(token), guilds, List.of(rooms), clock)
+                .stream()
                 .map(finding -> finding.grade() + " " + finding.what() + ": " + finding.instead())
                 .toList();
     }

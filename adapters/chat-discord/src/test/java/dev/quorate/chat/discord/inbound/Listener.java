@@ -12,6 +12,7 @@ import dev.quorate.core.command.Candidate;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.delivery.MessageIndex;
 import dev.quorate.core.layout.ButtonId;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
@@ -67,9 +68,9 @@ final class Listener implements MessageHandler, MessageIndex, Forms, Completion,
 
     Gateway gateway(FakeDiscord discord, Clock clock, Token token) {
         var breaker = new Breaker(clock);
-        var calls = new Rest(discord.apiUrl(), token, breaker, clock);
+        var calls = new Rest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
         rest = Optional.of(calls);
-        var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token);
+        var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
         return new DiscordListener(
                         Set.of(FakeDiscord.GUILD), grammar().offers(), this, this, this, this, new Tokens(clock), clock)
                 .through(address, calls, breaker);

@@ -9,6 +9,7 @@ import dev.quorate.chat.discord.fake.FakeDiscord;
 import dev.quorate.chat.discord.fake.Waiting;
 import dev.quorate.chat.discord.fake.WallClock;
 import dev.quorate.core.delivery.ConnectionState;
+import dev.quorate.core.network.Network;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -43,8 +44,8 @@ final class SessionEventsTest {
         var token = new Token(FakeDiscord.TOKEN);
         var breaker = new Breaker(clock);
         discord = FakeDiscord.start(clock);
-        rest = new Rest(discord.apiUrl(), token, breaker, clock);
-        var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token);
+        rest = new Rest(discord.apiUrl(), token, Network.ofJava(), breaker, clock);
+        var address = new Gateway.Address(discord.apiUrl(), Optional.of(discord.gatewayUrl()), token, Network.ofJava());
         gateway = new Gateway(address, rest, breaker, this::receive, clock);
         gateway.start();
         Waiting.until("readiness", () -> gateway.reach() instanceof ConnectionState.Ready);

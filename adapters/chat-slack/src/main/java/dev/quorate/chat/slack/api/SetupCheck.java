@@ -7,6 +7,7 @@ import com.slack.api.methods.response.auth.AuthTestResponse;
 import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.delivery.CheckResult.Grade;
 import dev.quorate.core.delivery.Result;
+import dev.quorate.core.network.Network;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,8 +40,9 @@ public final class SetupCheck {
     ///
     /// - `appToken`: with Socket Mode only
     /// - `channels`: the ids of the rooms that clusters are bound to
-    public static List<CheckResult> of(String apiUrl, Token botToken, Optional<Token> appToken, List<String> channels) {
-        var http = new SlackHttp(apiUrl);
+    public static List<CheckResult> of(
+            String apiUrl, Network network, Token botToken, Optional<Token> appToken, List<String> channels) {
+        var http = new SlackHttp(apiUrl, network);
         try {
             var check = new SetupCheck(http.methods(), apiUrl, botToken);
             appToken.ifPresent(check::appToken);

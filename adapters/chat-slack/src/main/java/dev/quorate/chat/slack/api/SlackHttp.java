@@ -4,6 +4,8 @@ import com.slack.api.Slack;
 import com.slack.api.SlackConfig;
 import com.slack.api.methods.MethodsClient;
 import com.slack.api.util.http.SlackHttpClient;
+import dev.quorate.core.network.Network;
+import dev.quorate.core.network.WebProxy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -12,7 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import okhttp3.Call;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
+import okhttp3.Request;
 import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
 
 /// HTTP to Slack with a timeout on every wait and no automatic retries. Distinguishes a call that was never sent from
 /// one that broke off in flight.
@@ -25,12 +29,18 @@ final class SlackHttp {
     private final Slack sdk;
 
     /// `apiUrl` is the base of the Web API with its slash, `https://slack.com/api/`.
-    SlackHttp(String apiUrl) {
+    SlackHttp(String apiUrl, Network network) {
         var config = new SlackConfig();
         config.setMethodsEndpointUrlPrefix(apiUrl);
         config.setStatsEnabled(false);
         config.setTokenExistenceVerificationEnabled(false);
-        http = limited(SlackHttpClient.buildOkHttpClient(config));
+        // The SDK has its own reading of HTTPS_PROXY, which knows no NO_PROXY.
+        config.setProxyUrl(null);
+        http = limited(SlackHttpClient.buildOkHttpClient(config)
+                .newBuilder()
+                .proxySelector(network.selector())
+                .proxyAuthenticator((_, refusal) -> withProxyLogin(network, refusal))
+                .sslSocketFactory(network.tls().getSocketFactory(), network.trust()));
         var client = new SlackHttpClient(http);
         client.setConfig(config);
         sdk = Slack.getInstance(config, client);
@@ -54,10 +64,21 @@ final class SlackHttp {
         http.connectionPool().evictAll();
     }
 
-    private static OkHttpClient limited(OkHttpClient plain) {
+    /// Gives the proxy its login once. A second refusal is the answer.
+    private static @Nullable Request withProxyLogin(Network network, Response refusal) {
+        var request = refusal.request();
+        return network.proxyFor(request.url().uri())
+                .flatMap(WebProxy::authorization)
+                .filter(_ -> request.header("Proxy-Authorization") == null)
+                .map(login -> request.newBuilder()
+                        .header("Proxy-Authorization", login)
+                        .build())
+                .orElse(null);
+    }
+
+    private static OkHttpClient limited(OkHttpClient.Builder plain) {
         Set<Call> underWay = ConcurrentHashMap.newKeySet();
-        return plain.newBuilder()
-                .connectTimeout(CONNECT)
+        return plain.connectTimeout(CONNECT)
                 .readTimeout(READ)
                 .writeTimeout(READ)
                 .callTimeout(CALL)

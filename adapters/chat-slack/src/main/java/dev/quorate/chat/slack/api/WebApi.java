@@ -10,6 +10,7 @@ import dev.quorate.chat.slack.cards.Message;
 import dev.quorate.core.delivery.Body;
 import dev.quorate.core.delivery.ChatClient;
 import dev.quorate.core.delivery.Result;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,8 +31,8 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
     private final ResponseUrls responses;
 
     /// `apiUrl` is the base of the Web API with its slash, `https://slack.com/api/`.
-    public WebApi(String apiUrl, Token token, Clock clock) {
-        slack = new SlackHttp(apiUrl);
+    public WebApi(String apiUrl, Token token, Network network, Clock clock) {
+        slack = new SlackHttp(apiUrl, network);
         this.token = token;
         fileUpload = new FileUpload(slack, this);
         reader = new MessageReader(this, clock);

@@ -2,55 +2,67 @@ package dev.quorate.chat.slack.inbound;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.slack.api.Slack;
 import com.slack.api.bolt.response.Response;
-import com.slack.api.socket_mode.impl.SocketModeClientJavaWSImpl;
-import com.slack.api.socket_mode.queue.SocketModeMessageQueue;
+import dev.quorate.core.network.Network;
+import java.io.IOException;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.java_websocket.WebSocket;
+import org.java_websocket.client.WebSocketClient;
 import org.java_websocket.exceptions.WebsocketNotConnectedException;
-import org.jspecify.annotations.Nullable;
+import org.java_websocket.framing.Framedata;
+import org.java_websocket.handshake.ServerHandshake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One Socket Mode connection. The SDK's own reconnecting is off, because it dies silently on a refused token. The
-/// SDK's queue, which wakes a hundred times a second, is replaced by a thread per envelope. When `concurrency` threads
-/// are busy, reading waits.
-final class Session extends SocketModeClientJavaWSImpl {
+/// One Socket Mode connection. The SDK's client is not used: it takes no certificate authority, dies silently on a
+/// refused token, and wakes a hundred times a second. Each envelope gets a thread. When `concurrency` threads are busy,
+/// reading waits.
+final class Session extends WebSocketClient {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
     private static final Duration BETWEEN_PINGS = Duration.ofSeconds(10);
+    private static final Duration FOR_PONG = Duration.ofSeconds(3);
 
+    private final Network network;
     private final Intake intake;
     private final Predicate<String> elsewhere;
     private final Semaphore free;
     private final int concurrency;
     private final CountDownLatch hello = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile boolean isOpen = true;
+    private final Semaphore pongs = new Semaphore(0);
     private volatile boolean refreshed;
-    private volatile boolean retired;
 
     /// `elsewhere` sends an acknowledgement through another session, once this one is closed.
-    Session(Slack slack, String appToken, String address, Intake intake, int concurrency, Predicate<String> elsewhere)
+    Session(Network network, String address, Intake intake, int concurrency, Predicate<String> elsewhere)
             throws URISyntaxException {
-        super(slack, appToken, address, 0, new NoQueue(), false, false, BETWEEN_PINGS.toMillis());
+        super(new URI(address));
+        if (getURI().getHost() == null) {
+            throw new URISyntaxException("", "no host");
+        }
+        // `awaitEnd` sends the pings.
+        setConnectionLostTimeout(0);
+        this.network = network;
         this.intake = intake;
         this.elsewhere = elsewhere;
         this.concurrency = concurrency;
         free = new Semaphore(concurrency);
-        addWebSocketCloseListener((_, _) -> {
-            isOpen = false;
-            ended.countDown();
-        });
-        addWebSocketErrorListener(broken -> LOG.info("The socket to Slack broke: {}", broken.getMessage()));
     }
 
     /// Connects and returns whether Slack's hello arrived in time.
+    @SuppressWarnings("deprecation") // the only way to hand the library a connection that is already open
     boolean greeted(Duration longest) throws InterruptedException {
+        try {
+            setSocket(network.connect(getURI(), longest));
+        } catch (IOException e) {
+            onError(e);
+            return false;
+        }
         connect();
         var end = System.nanoTime() + longest.toNanos();
         while (System.nanoTime() < end && ended.getCount() > 0) {
@@ -64,25 +76,49 @@ final class Session extends SocketModeClientJavaWSImpl {
     /// Returns when the connection is lost, or when Slack wants a new one in its place.
     void awaitEnd() throws InterruptedException {
         while (!ended.await(BETWEEN_PINGS.toMillis(), TimeUnit.MILLISECONDS)) {
-            if (!verifyConnection()) {
+            if (!answersPing()) {
                 LOG.warn("The socket to Slack does not answer; it is replaced");
                 return;
             }
         }
     }
 
-    boolean isOpen() {
-        return isOpen;
+    private boolean answersPing() throws InterruptedException {
+        pongs.drainPermits();
+        try {
+            sendPing();
+        } catch (WebsocketNotConnectedException _) {
+            return false;
+        }
+        return pongs.tryAcquire(FOR_PONG.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void onWebsocketPong(WebSocket socket, Framedata pong) {
+        pongs.release();
+    }
+
+    @Override
+    public void onOpen(ServerHandshake handshake) {
+        // Only Slack's hello counts.
+    }
+
+    @Override
+    public void onClose(int code, String reason, boolean remote) {
+        ended.countDown();
+    }
+
+    @Override
+    public void onError(Exception broken) {
+        LOG.info("The socket to Slack broke: {}", broken.getMessage());
     }
 
     boolean isRefreshed() {
         return refreshed;
     }
 
-    /// Waits for running deliveries to be acknowledged, then closes. A session that is not open yet cannot be closed;
-    /// if it opens later, it closes then.
+    /// Waits for running deliveries to be acknowledged, then closes.
     void retire(Duration longest) {
-        retired = true;
         try {
             if (free.tryAcquire(concurrency, longest.toMillis(), TimeUnit.MILLISECONDS)) {
                 free.release(concurrency);
@@ -92,22 +128,36 @@ final class Session extends SocketModeClientJavaWSImpl {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        disconnect();
-        getMessageProcessorExecutor().shutdownNow();
+        if (isOpen()) {
+            close();
+        } else {
+            hangUp();
+        }
+    }
+
+    /// The library cannot close a connection whose handshake is not finished.
+    private void hangUp() {
+        try {
+            if (getSocket() != null) {
+                getSocket().close();
+            }
+        } catch (IOException e) {
+            onError(e);
+        }
     }
 
     boolean sent(String text) {
         try {
-            sendWebSocketMessage(text);
+            send(text);
             return true;
         } catch (WebsocketNotConnectedException _) {
             return false;
         }
     }
 
-    /// Called by the SDK for each text that arrives. Blocks the SDK's reader while all threads are busy.
+    /// Blocks the library's reader while all threads are busy.
     @Override
-    public void enqueueMessage(String text) {
+    public void onMessage(String text) {
         try {
             free.acquire();
         } catch (InterruptedException _) {
@@ -125,13 +175,7 @@ final class Session extends SocketModeClientJavaWSImpl {
 
     private void received(JsonObject message) {
         switch (Field.text(message, "type")) {
-            case "hello" -> {
-                if (retired) {
-                    disconnect();
-                } else {
-                    hello.countDown();
-                }
-            }
+            case "hello" -> hello.countDown();
             case "disconnect" -> {
                 refreshed = true;
                 ended.countDown();
@@ -168,20 +212,6 @@ final class Session extends SocketModeClientJavaWSImpl {
         var text = ack.toString();
         if (!sent(text) && !elsewhere.test(text)) {
             LOG.info("The socket closed before an acknowledgement; Slack will deliver again");
-        }
-    }
-
-    /// An unused queue: incoming messages never wait in one.
-    private static final class NoQueue implements SocketModeMessageQueue {
-        @Override
-        public void add(String message) {
-            throw new IllegalStateException("messages are taken as they arrive");
-        }
-
-        @Override
-        @SuppressWarnings("NullAway") // the SDK's word for an empty queue
-        public @Nullable String poll() {
-            return null;
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.inbound;
 import com.google.gson.JsonObject;
 import com.slack.api.Slack;
 import dev.quorate.core.delivery.MessageIndex;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
 import java.net.InetSocketAddress;
@@ -28,9 +29,9 @@ public record SlackListener(
         Predicate<String> isAbsent,
         Clock clock,
         BiConsumer<BotIdentity, JsonObject> surfaces) {
-    public Transport bySocket(String appToken) {
+    public Transport bySocket(String appToken, Network network) {
         var api = new InboundApi(slack, botToken, Optional.of(appToken));
-        return new SocketTransport(slack, appToken, api, intakes(api), clock);
+        return new SocketTransport(network, api, intakes(api), clock);
     }
 
     /// Throws if the signing secret is missing or too short to be Slack's.

@@ -1,8 +1,8 @@
 package dev.quorate.chat.slack.inbound;
 
-import com.slack.api.Slack;
 import dev.quorate.core.delivery.ConnectionState;
 import dev.quorate.core.delivery.Retry;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -21,8 +21,7 @@ final class SocketTransport implements Transport {
     private static final Duration SHORT_LIFE = Duration.ofSeconds(30);
     private static final int CONCURRENCY = 16;
 
-    private final Slack slack;
-    private final String appToken;
+    private final Network network;
     private final InboundApi api;
     private final Function<BotIdentity, Intake> intakes;
     private final Clock clock;
@@ -32,9 +31,8 @@ final class SocketTransport implements Transport {
     private volatile Optional<Session> current = Optional.empty();
     private volatile boolean closed;
 
-    SocketTransport(Slack slack, String appToken, InboundApi api, Function<BotIdentity, Intake> intakes, Clock clock) {
-        this.slack = slack;
-        this.appToken = appToken;
+    SocketTransport(Network network, InboundApi api, Function<BotIdentity, Intake> intakes, Clock clock) {
+        this.network = network;
         this.api = api;
         this.intakes = intakes;
         this.clock = clock;
@@ -110,7 +108,7 @@ final class SocketTransport implements Transport {
 
     private Optional<Session> connected(String address, Intake intake) throws InterruptedException {
         try {
-            var session = new Session(slack, appToken, address, intake, CONCURRENCY, this::sentElsewhere);
+            var session = new Session(network, address, intake, CONCURRENCY, this::sentElsewhere);
             if (isGreeted(session)) {
                 return Optional.of(session);
             }

@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.FakeSlack;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +52,8 @@ final class SetupCheckTest {
     }
 
     private List<String> examined(List<String> rooms) {
-        return SetupCheck.of(slack.apiUrl(), new Token(FakeSlack.BOT_TOKEN), Optional.empty(), rooms).stream()
+        return SetupCheck.of(slack.apiUrl(), Network.ofJava(), new Token(FakeSlack.BOT_TOKEN), Optional.empty(), rooms)
+                .stream()
                 .map(finding -> finding.grade() + " " + finding.what() + ": " + finding.instead())
                 .toList();
     }

@@ -18,6 +18,7 @@ import dev.quorate.core.delivery.Body;
 import dev.quorate.core.delivery.ChatClient;
 import dev.quorate.core.delivery.Key;
 import dev.quorate.core.delivery.Result;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -43,12 +44,13 @@ final class WebApiTest {
     private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
     private final WireMockServer server =
             new WireMockServer(wireMockConfig().bindAddress("127.0.0.1").dynamicPort());
-    private WebApi api = new WebApi("http://127.0.0.1:1/api/", new Token("unset"), clock);
+    private WebApi api = new WebApi("http://127.0.0.1:1/api/", new Token("unset"), Network.ofJava(), clock);
 
     @BeforeEach
     void start() {
         server.start();
-        api = new WebApi("http://127.0.0.1:" + server.port() + "/api/", new Token("the-token"), clock);
+        api = new WebApi(
+                "http://127.0.0.1:" + server.port() + "/api/", new Token("the-token"), Network.ofJava(), clock);
     }
 
     @AfterEach

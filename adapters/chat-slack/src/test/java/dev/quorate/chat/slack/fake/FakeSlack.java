@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// A workspace of Slack on loopback, strict: what its documentation limits or forbids is refused where Slack
 /// refuses it, and noted in `violations` in any case. Its Web API is at `apiUrl`, its sockets and upload
@@ -69,6 +70,11 @@ public final class FakeSlack implements AutoCloseable {
     /// Returns the rules that the bot broke. A good test leaves this empty.
     public List<String> violations() {
         return violationLog.lines();
+    }
+
+    /// The addresses of sockets and uploads are handed out as `front` changes them.
+    public void behind(UnaryOperator<String> front) {
+        api.behind(front);
     }
 
     public Faults faults() {

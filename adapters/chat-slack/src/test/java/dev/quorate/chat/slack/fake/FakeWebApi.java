@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// /api/METHOD and /upload/v1/FILE: token, scope, pace, fault, and then the method itself.
 final class FakeWebApi implements ResponseDefinitionTransformerV2 {
     static final String APP_TOKEN = "xapp-1-A0APP0001-fake";
     static final String BOT_TOKEN = "xoxb-fake-bot-token";
 
+    private volatile UnaryOperator<String> front = UnaryOperator.identity();
     private final Workspace workspace;
     private final ViolationLog violationLog;
     private final Faults faults;
@@ -57,7 +59,9 @@ final class FakeWebApi implements ResponseDefinitionTransformerV2 {
         var views = new ViewMethods(workspace, violationLog);
         methods = Map.ofEntries(
                 Map.entry("auth.test", _ -> lookup.authTest()),
-                Map.entry("apps.connections.open", _ -> Answer.ok("url", sockets.address(workspace.nextId("ticket")))),
+                Map.entry(
+                        "apps.connections.open",
+                        _ -> Answer.ok("url", front.apply(sockets.address(workspace.nextId("ticket"))))),
                 Map.entry("chat.postMessage", chat::post),
                 Map.entry("chat.update", chat::update),
                 Map.entry("chat.postEphemeral", chat::whisper),
@@ -171,9 +175,13 @@ final class FakeWebApi implements ResponseDefinitionTransformerV2 {
         }
         synchronized (workspace) {
             return method.equals("files.getUploadURLExternal")
-                    ? files.address(call, "http://127.0.0.1:" + request.getPort())
+                    ? files.address(call, front.apply("http://127.0.0.1:" + request.getPort()))
                     : methods.get(method).apply(call);
         }
+    }
+
+    void behind(UnaryOperator<String> front) {
+        this.front = front;
     }
 
     /// Takes a scope away from the bot's token, or gives it.

@@ -3,6 +3,7 @@ package dev.quorate.chat.slack.inbound;
 import static dev.quorate.chat.slack.inbound.Listener.DIGEST;
 import static dev.quorate.chat.slack.inbound.Listener.STATED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -14,11 +15,13 @@ import dev.quorate.chat.slack.fake.Person;
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.chat.slack.fake.WallClock;
 import dev.quorate.core.delivery.ConnectionState;
-import dev.quorate.core.delivery.Result;
 import dev.quorate.core.layout.ButtonId;
+import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.rehearsal.SettableClock;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,7 +53,7 @@ final class SocketTransportTest {
         listener = new Listener();
         alice = slack.person("U024BE7LH");
         slack.channel(ROOM, alice.id());
-        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN);
+        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
         awaitReady();
     }
@@ -321,30 +324,33 @@ final class SocketTransportTest {
         slack.faults().only(method);
         slack.faults().answerOddly("<html>Blocked</html>", "", "{\"ok\":true}");
 
-        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN);
+        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
         awaitReady();
     }
 
     @Test
-    void a_socket_that_was_given_up_before_it_opened_closes_when_it_does() throws Exception {
-        transport.close();
-        Waiting.until("no socket", () -> slack.openSockets() == 0);
-        var session = new Session(sdk(), FakeSlack.APP_TOKEN, socketAddress(), intake(), 16, _ -> false);
+    void a_socket_whose_handshake_is_not_answered_is_hung_up() throws Exception {
+        try (var mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var session =
+                    new Session(Network.ofJava(), "ws://127.0.0.1:" + mute.getLocalPort(), intake(), 16, _ -> false);
+            assertThat(session.greeted(Duration.ofMillis(500))).isFalse();
 
-        session.retire(Duration.ZERO);
-        assertThat(session.greeted(Duration.ofSeconds(15))).isFalse();
-        Waiting.until("no socket", () -> slack.openSockets() == 0);
+            session.retire(Duration.ZERO);
+            try (var accepted = mute.accept()) {
+                accepted.setSoTimeout(15_000);
+                assertThatCode(accepted.getInputStream()::readAllBytes).doesNotThrowAnyException();
+            }
+        }
     }
 
-    /// The SDK swallows an interrupt while it waits for a pong.
+    /// A library may swallow an interrupt.
     @Test
     void a_connection_that_is_closed_opens_no_socket_even_if_the_interrupt_is_swallowed() throws Exception {
         transport.close();
         var introduced = new CountDownLatch(1);
         transport = new SocketTransport(
-                sdk(),
-                FakeSlack.APP_TOKEN,
+                Network.ofJava(),
                 greeting(),
                 _ -> {
                     introduced.countDown();
@@ -365,7 +371,7 @@ final class SocketTransportTest {
         transport.close();
         Waiting.until("no socket", () -> slack.openSockets() == 0);
         slack.faults().mute(true);
-        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN);
+        transport = listener.inbound(slack, new WallClock()).bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
         Waiting.until("a socket", () -> slack.openSockets() == 1);
 
@@ -387,7 +393,7 @@ final class SocketTransportTest {
     void what_an_administrator_sets_right_needs_no_new_start() {
         transport.close();
         transport = listener.inbound(slack, new SettableClock(new WallClock().now()))
-                .bySocket(FakeSlack.APP_TOKEN);
+                .bySocket(FakeSlack.APP_TOKEN, Network.ofJava());
         transport.start();
         awaitReady();
         slack.faults().revoke(FakeSlack.APP_TOKEN);
@@ -483,10 +489,6 @@ final class SocketTransportTest {
         return listener.inbound(slack, new WallClock())
                 .intakes(greeting())
                 .apply(new BotIdentity(FakeSlack.BOT_USER, FakeSlack.TEAM, ""));
-    }
-
-    private String socketAddress() {
-        return greeting().socketAddress() instanceof Result.Done<String>(var address) ? address : "";
     }
 
     private void awaitReady() {

@@ -1,0 +1,51 @@
+package dev.quorate.core.network;
+
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/// Corrects what Java does about proxies by default.
+public final class JavaDefaults {
+    private static final String LOGINS_NOT_SENT = "jdk.http.auth.tunneling.disabledSchemes";
+
+    private JavaDefaults() {}
+
+    /// Must be called before the process makes its first connection.
+    public static void correct() {
+        // Otherwise Java's HTTP client silently drops the proxy's password.
+        if (System.getProperty(LOGINS_NOT_SENT) == null) {
+            System.setProperty(LOGINS_NOT_SENT, "");
+        }
+        selector().ifPresent(java -> ProxySelector.setDefault(new NoWebProxy(java)));
+    }
+
+    /// Java's own selector, which follows `-Dhttps.proxyHost` and the like.
+    static Optional<ProxySelector> selector() {
+        return Optional.ofNullable(ProxySelector.getDefault())
+                .map(found -> found instanceof NoWebProxy ours ? ours.java : found);
+    }
+
+    /// gRPC asks the default selector, and jetcd has no switch for that. A proxy meant for the chats would get the
+    /// calls that change a cluster's members.
+    private static final class NoWebProxy extends ProxySelector {
+        private final ProxySelector java;
+
+        NoWebProxy(ProxySelector java) {
+            this.java = java;
+        }
+
+        @Override
+        public List<Proxy> select(URI url) {
+            return "socket".equals(url.getScheme()) ? java.select(url) : List.of(Proxy.NO_PROXY);
+        }
+
+        @Override
+        public void connectFailed(URI url, SocketAddress proxy, IOException failure) {
+            java.connectFailed(url, proxy, failure);
+        }
+    }
+}

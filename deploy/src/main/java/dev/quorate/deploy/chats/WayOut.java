@@ -1,0 +1,92 @@
+package dev.quorate.deploy.chats;
+
+import dev.quorate.core.delivery.CheckResult;
+import dev.quorate.core.delivery.CheckResult.Grade;
+import dev.quorate.core.network.Authorities;
+import dev.quorate.core.network.Blocked;
+import dev.quorate.core.network.Network;
+import dev.quorate.deploy.yaml.Section;
+import dev.quorate.deploy.yaml.YamlField;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// How a chat is reached: through the proxy of the environment, trusting the machine's authorities and its `ca-file`.
+record WayOut(Optional<Path> caFile) {
+    static final String KEY = "ca-file";
+    private static final Duration WITHIN = Duration.ofSeconds(5);
+
+    interface Examination {
+        List<CheckResult> over(Network network) throws IOException;
+    }
+
+    static WayOut read(Section chat) {
+        return new WayOut(chat.read(KEY, field -> Optional.of(authorities(field)), Optional.empty()));
+    }
+
+    private static Path authorities(YamlField field) {
+        var file = field.path("company-ca.pem");
+        if (Authorities.in(file).isEmpty()) {
+            throw field.wrong("no certificate can be read from " + file
+                    + "; name a readable PEM file with the authority's certificate");
+        }
+        return file;
+    }
+
+    Network network() throws Blocked {
+        return Network.of(System.getenv(), caFile);
+    }
+
+    /// Tries the way to each URL, and then makes the chat's own checks. Those would only repeat that the first URL is
+    /// blocked, in worse words.
+    List<CheckResult> examine(List<String> urls, Examination chat) throws IOException {
+        Network network;
+        try {
+            network = network();
+        } catch (Blocked e) {
+            return List.of(new CheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.instead()));
+        }
+        var results = new ArrayList<CheckResult>();
+        for (var url : urls) {
+            var isFirst = url.equals(urls.getFirst());
+            var result = tried(network, URI.create(url), isFirst);
+            if (isFirst && result.filter(it -> it.grade() == Grade.BAD).isPresent()) {
+                return List.of(result.get());
+            }
+            result.ifPresent(results::add);
+        }
+        results.addAll(chat.over(network));
+        return results.stream().distinct().toList();
+    }
+
+    /// Says nothing about a direct way that works.
+    private static Optional<CheckResult> tried(Network network, URI url, boolean isApi) {
+        var proxy = network.proxyFor(url);
+        if (proxy.isEmpty()
+                && !url.getScheme().equals("https")
+                && !url.getScheme().equals("wss")) {
+            return Optional.empty();
+        }
+        var server = String.valueOf(url.getAuthority()).replaceFirst(".*@", "");
+        try {
+            network.tryOut(url, WITHIN);
+            return proxy.map(it -> new CheckResult(Grade.GOOD, "the way to " + server + " is through " + it, ""));
+        } catch (Blocked e) {
+            return Optional.of(new CheckResult(Grade.BAD, String.valueOf(e.getMessage()), e.instead()));
+        } catch (IOException e) {
+            return Optional.of(new CheckResult(
+                    Grade.BAD,
+                    "no answer from " + (isApi ? url.toString() : server)
+                            + proxy.map(it -> " through " + it).orElse(" without a proxy") + " ("
+                            + e.getMessage() + ")",
+                    proxy.isPresent()
+                            ? "check that address, and whether the proxy lets TLS pass"
+                            : "check that address and the network. If it takes a proxy, set HTTPS_PROXY for"
+                                    + " the service and for this command"));
+        }
+    }
+}

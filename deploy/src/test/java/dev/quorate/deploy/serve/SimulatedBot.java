@@ -1,0 +1,25 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.network.JavaDefaults;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.SystemClock;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Serves a configuration in a process with its own environment. Each cluster is in memory and has lost a member.
+public final class SimulatedBot {
+    private SimulatedBot() {}
+
+    public static void main(String[] arguments) throws Exception {
+        JavaDefaults.correct();
+        var clock = new SystemClock();
+        Access access = settings -> {
+            var cluster = new SimulatedCluster(settings.inventory().name(), 3, clock);
+            cluster.wipe(2);
+            return new Access.Ports(cluster, cluster, List.of());
+        };
+        new LeadershipLoop(ConfigurationFile.read(Path.of(arguments[0])), access, clock, () -> {}).begin();
+    }
+}
