@@ -241,7 +241,7 @@
       <dependency>
         <groupId>com.hierynomus</groupId>
         <artifactId>sshj</artifactId>
-        <version>0.40.0</version>
+        <version>0.41.2</version>
         <exclusions>
           <!-- The JDK has the ciphers and curves we allow; BouncyCastle would be 9 MB of a second opinion. -->
           <exclusion>

@@ -59,7 +59,7 @@ scheme() { if has_tls; then echo https; else echo http; fi; }
 curl_as_bot() {
   local trust=()
   ! has_tls || trust=(--cacert "$state/ca.pem" --cert "$state/bot.pem" --key "$state/bot.key")
-  curl --silent --max-time 1 --noproxy '*' "${trust[@]}" "$@"
+  curl --silent --max-time 1 --noproxy '*' --interface "$(own_address)" "${trust[@]}" "$@"
 }
 
 etcdctl_in_host() { # HOST ARGUMENTS...

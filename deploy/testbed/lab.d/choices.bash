@@ -5,7 +5,7 @@ flavors=(etcd2 etcd-member etcd config-file kubespray patroni hard-way wal-dir q
 suites=(bookworm trixie)
 
 declare -A choice=([hosts]=3 [flavor]=etcd2 [suite]=bookworm [tls]=no [static]='' [etcd]='' [disk]='' [members]=3 [spare]=0
-  [auth]=no [dns]=no [load]=no [old-systemd]=no [bot-on]='')
+  [auth]=no [dns]=no [load]=no [old-systemd]=no [bot-on]='' [bastion]='')
 
 choose() { # the arguments of `up`
   local given=""
@@ -15,7 +15,7 @@ choose() { # the arguments of `up`
       --tls | --static | --auth | --dns | --load | --old-systemd) choice[${1#--}]=yes ;;
       --dns-endpoints) choice[dns]=endpoints ;;
       --discovery) choice[static]=no ;;
-      --flavor | --suite | --etcd | --disk | --members | --spare | --bot-on)
+      --flavor | --suite | --etcd | --disk | --members | --spare | --bot-on | --bastion)
         (($# > 1)) || refuse "deploy/lab up $1 needs a value; see deploy/lab help"
         choice[${1#--}]=$2
         shift
@@ -44,6 +44,10 @@ refuse_bad_choices() {
   [[ -z ${choice[bot-on]} ]] || need_between bot-on 1 "${choice[hosts]}"
   need_between spare 0 $((choice[hosts] - 1))
   local may=$((choice[hosts] - choice[spare]))
+  if has_bastion; then
+    ((choice[spare] > 0)) || refuse "deploy/lab up --bastion takes a spare host, as in: deploy/lab up 4 --spare 1 --bastion 4"
+    need_between bastion $((may + 1)) "${choice[hosts]}"
+  fi
   choice[members]=${choice[members]:-$may}
   need_between members 1 "$may"
   if ((choice[members] == may)); then : "${choice[static]:=yes}"; else : "${choice[static]:=no}"; fi
@@ -116,6 +120,7 @@ choices_in_words() {
   [[ ${choice[load]} == no ]] || words+=" --load"
   [[ ${choice[old-systemd]} == no ]] || words+=" --old-systemd"
   [[ -z ${choice[bot-on]} ]] || words+=" --bot-on ${choice[bot-on]}"
+  ! has_bastion || words+=" --bastion ${choice[bastion]}"
   is_static || words+=" --discovery"
   [[ -z ${choice[disk]} ]] || words+=" --disk ${choice[disk]}"
   ((choice[members] + choice[spare] == choice[hosts])) || words+=" --members ${choice[members]}"

@@ -205,7 +205,7 @@ is_idle_spare() { # HOST
 log_in() { # HOST [COMMAND...]
   local host=$1
   shift
-  ssh -F /dev/null -i "$state/id_ed25519" -o IdentitiesOnly=yes -o UserKnownHostsFile="$state/known_hosts" \
+  ssh -F /dev/null -b "$(own_address)" -i "$state/id_ed25519" -o IdentitiesOnly=yes -o UserKnownHostsFile="$state/known_hosts" \
     -o StrictHostKeyChecking=yes -o BatchMode=yes -o ConnectTimeout=2 -o LogLevel=ERROR "core@$(address_of "$host")" "$@"
 }
 

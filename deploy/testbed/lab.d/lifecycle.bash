@@ -83,6 +83,7 @@ bring_up() {
   mkdir -p "$state"
   touch "$state/$marker"
   make_bridge
+  ! has_bastion || close_direct_way
   publish_names
   write_keys
   draw_machine_ids
@@ -140,7 +141,7 @@ write_configuration() {
     echo "    endpoints: [$(listed is_member "\"$(scheme)://%s:2379\"")]"
     ! has_tls || echo "    tls: {ca: ca.pem, cert: bot.pem, key: bot.key}"
     ! has_auth || echo "    auth: {username: root, password-file: etcd-password}"
-    echo "    ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}"
+    echo "    ssh: {user: core, key: id_ed25519, known-hosts: known_hosts$(ssh_keys_for_bastion)}"
     [[ -z $others ]] || echo "    hosts: {$others}"
     cat <<YAML
     rooms: ["console:ops"]
@@ -155,7 +156,7 @@ YAML
   } >"$state/quorate.yaml"
 }
 
-is_no_member() { ! is_member "$1"; }
+is_no_member() { ! is_member "$1" && is_of_cluster "$1"; }
 
 listed() { # CONDITION FORMAT: the comma-separated hosts that meet CONDITION
   local host comma=""

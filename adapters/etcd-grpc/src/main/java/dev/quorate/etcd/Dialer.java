@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Tunnel;
 import io.etcd.jetcd.Client;
 import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
@@ -10,8 +11,10 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -24,14 +27,16 @@ final class Dialer implements AutoCloseable {
     private static final long LONGEST_MILLIS = 2000;
 
     private final Trust trust;
+    private final Optional<Tunnel> tunnel;
     private final ExecutorService executor;
     private final EventLoops shared;
     private final EventLoopGroup loops;
 
-    Dialer(Trust trust, ExecutorService executor, EventLoops shared) {
+    Dialer(Trust trust, Optional<Tunnel> tunnel, ExecutorService executor, EventLoops shared) {
         this.shared = shared;
         this.loops = shared.take();
         this.trust = trust;
+        this.tunnel = tunnel;
         this.executor = executor;
     }
 
@@ -53,9 +58,10 @@ final class Dialer implements AutoCloseable {
     }
 
     NettyChannelBuilder builder(Url endpoint, Duration connectWithin) {
-        var builder = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+        var builder = tunnel.map(way -> through(way, endpoint))
+                .orElseGet(() -> NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+                        .channelType(NioSocketChannel.class))
                 .eventLoopGroup(loops)
-                .channelType(NioSocketChannel.class)
                 .executor(executor)
                 .offloadExecutor(executor)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, millis(connectWithin))
@@ -68,6 +74,18 @@ final class Dialer implements AutoCloseable {
             builder.usePlaintext();
         }
         return builder;
+    }
+
+    /// The name is not resolved here. TLS checks the certificate against it.
+    private static NettyChannelBuilder through(Tunnel tunnel, Url endpoint) {
+        var far = tunnel.farEnd(endpoint);
+        return NettyChannelBuilder.forAddress(InetSocketAddress.createUnresolved(far.host(), far.port()))
+                .channelFactory(() -> new TunneledChannel(tunnel, endpoint));
+    }
+
+    /// jetcd can only connect directly. Behind a tunnel, its calls have to be led into this channel.
+    Optional<ManagedChannel> detour(Url endpoint, Duration connectWithin) {
+        return tunnel.map(_ -> channel(endpoint, connectWithin));
     }
 
     /// jetcd's client, for the calls that it gets right.

@@ -1,12 +1,21 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.port.Tunnel;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The credentials for one cluster, and its snapshot directory, which no other cluster shares. Without `tls`, an
-/// `https` endpoint must present a certificate that the Java runtime trusts.
-public record EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory, EventLoops loops) {
+/// `https` endpoint must present a certificate that the Java runtime trusts. With a `tunnel`, every connection
+/// goes through it, and closing the adapter closes it.
+public record EtcdAccess(
+        Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory, EventLoops loops, Optional<Tunnel> tunnel) {
+
+    /// Makes an access that connects directly.
+    public EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory, EventLoops loops) {
+        this(tls, login, snapshotDirectory, loops, Optional.empty());
+    }
+
     /// Makes an access with threads of its own.
     public EtcdAccess(Optional<Tls> tls, Optional<Login> login, Path snapshotDirectory) {
         this(tls, login, snapshotDirectory, new EventLoops());

@@ -15,6 +15,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.Tunnel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,17 +35,30 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
 
     private final GrpcEtcd today;
     private final HttpEtcd old;
+    private final Optional<Tunnel> tunnel;
     private final Map<Url, Generation> known = new ConcurrentHashMap<>();
 
     public EtcdByGeneration(EtcdAccess access, Clock clock) {
         today = new GrpcEtcd(access, clock);
         old = new HttpEtcd(access, clock);
+        tunnel = access.tunnel();
+    }
+
+    /// A silence counts against the member only if the way to it is open.
+    @Override
+    public EndpointView look(Url endpoint, Duration deadline) {
+        var view = lookInItsApi(endpoint, deadline);
+        return view instanceof EndpointView.Silent(_, var evidence, var kind, _)
+                        && (kind == Silence.TIMEOUT || kind == Silence.TLS || kind == Silence.OTHER)
+                ? tunnel.flatMap(way -> way.trouble(endpoint))
+                        .<EndpointView>map(why -> new EndpointView.Silent(endpoint, evidence, Silence.TUNNEL, why))
+                        .orElse(view)
+                : view;
     }
 
     /// Uses the API that the endpoint spoke last. Only an answer that does not fit makes it ask again, because
     /// a silent endpoint would use up the whole deadline.
-    @Override
-    public EndpointView look(Url endpoint, Duration deadline) {
+    private EndpointView lookInItsApi(Url endpoint, Duration deadline) {
         var time = new Time(deadline);
         var before = known.getOrDefault(endpoint, Generation.V3);
         var view = port(before).look(endpoint, deadline);
@@ -114,6 +128,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     public void close() {
         today.close();
         old.close();
+        tunnel.ifPresent(Tunnel::close);
     }
 
     private Generation generation(Url endpoint, Duration deadline) {

@@ -37,10 +37,10 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     GrpcEtcd(EtcdAccess access, Clock clock) {
         calling = new CallThreads("etcd-", clock);
         var trust = new Trust(access.tls());
-        dialer = new Dialer(trust, calling.threads(), access.loops());
+        dialer = new Dialer(trust, access.tunnel(), calling.threads(), access.loops());
         snapshotDirectory = new SnapshotDirectory(access.snapshotDirectory());
         var logins = new Logins(access.login(), dialer, calling.threads());
-        look = new Look(dialer, logins, new PublicStatus(trust, calling.threads()));
+        look = new Look(dialer, logins, new PublicStatus(trust, access.tunnel(), calling.threads()));
         hashCall = new HashCall(dialer, logins);
         history = new History(dialer, logins);
         storedList = new StoredList(dialer, logins);

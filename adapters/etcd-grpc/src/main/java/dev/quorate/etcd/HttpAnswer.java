@@ -6,16 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.MemberId;
-import java.net.http.HttpResponse;
+import java.net.http.HttpHeaders;
 import java.util.OptionalLong;
 
 /// The response to one request of the v2 API.
-record HttpAnswer(HttpResponse<String> response) {
+record HttpAnswer(int status, HttpHeaders headers, String body) {
     private static final ObjectMapper JSON = new ObjectMapper();
-
-    int status() {
-        return response.statusCode();
-    }
 
     boolean isGood() {
         return status() / 100 == 2;
@@ -29,14 +25,10 @@ record HttpAnswer(HttpResponse<String> response) {
     /// Returns the body as JSON, or a missing node if it is not JSON.
     JsonNode json() {
         try {
-            return JSON.readTree(response.body());
+            return JSON.readTree(body);
         } catch (JsonProcessingException e) {
             return MissingNode.getInstance();
         }
-    }
-
-    String body() {
-        return response.body();
     }
 
     /// Returns the message in the body of a v2 error.
@@ -45,12 +37,12 @@ record HttpAnswer(HttpResponse<String> response) {
     }
 
     OptionalLong number(String header) {
-        return response.headers().firstValueAsLong(header);
+        return headers.firstValueAsLong(header);
     }
 
     /// The id of the cluster that answers; every answer about keys and members carries it.
     ClusterId clusterId() {
-        return new ClusterId(response.headers().firstValue("X-Etcd-Cluster-Id").flatMap(MemberId::parse).stream()
+        return new ClusterId(headers.firstValue("X-Etcd-Cluster-Id").flatMap(MemberId::parse).stream()
                 .mapToLong(MemberId::value)
                 .findFirst()
                 .orElse(0));

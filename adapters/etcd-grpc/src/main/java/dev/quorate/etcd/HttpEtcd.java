@@ -10,6 +10,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.Tunnel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,11 +22,13 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     private final Clock clock;
     private final Optional<EtcdAccess.Login> login;
     private final Trust trust;
+    private final Optional<Tunnel> tunnel;
     private final CallThreads calling;
 
     HttpEtcd(EtcdAccess access, Clock clock) {
         this.clock = clock;
         login = access.login();
+        tunnel = access.tunnel();
         trust = new Trust(access.tls());
         calling = new CallThreads("etcd-v2-", clock);
     }
@@ -118,7 +121,7 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
     }
 
     private HttpConnection line(Url endpoint, Duration deadline) {
-        return HttpConnection.to(endpoint, trust, login, calling.threads(), deadline);
+        return HttpConnection.to(endpoint, trust, tunnel, login, calling.threads(), deadline);
     }
 
     private static String body(Url peerUrl) {

@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Tunnel;
 import io.grpc.Deadline;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -9,14 +10,20 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 
 /// Finds out what is at a port, below etcd's API. It sends no password, and asks for nothing but `/version`.
-record PortProbe(Url url, Deadline deadline) {
+record PortProbe(Url url, Optional<Tunnel> tunnel, Deadline deadline) {
     /// The kernel takes a connection however busy etcd is, so waiting longer would only wait for a dead host.
     private static final long CONNECT_MILLIS = 400;
+
+    /// A tunnel may have to log in first.
+    private static final long TUNNEL_MILLIS = 1500;
 
     private static final int LONGEST_ANSWER = 2048;
 
@@ -39,16 +46,15 @@ record PortProbe(Url url, Deadline deadline) {
     }
 
     private Contact connected(Talk talk) {
-        var address = new InetSocketAddress(url.host(), url.port());
-        if (address.isUnresolved()) {
-            return new Contact.Unresolved(url.host());
-        }
         var isOpen = false;
-        try (var socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(address, (int) Math.min(CONNECT_MILLIS, millisLeft()));
+        try (var socket = connect()) {
             isOpen = true;
             socket.setSoTimeout(millisLeft());
             return talk.over(socket);
+        } catch (UnknownHostException _) {
+            return new Contact.Unresolved(url.host());
+        } catch (Tunnel.Closed _) {
+            return new Contact.Untried();
         } catch (ConnectException _) {
             return new Contact.Refused();
         } catch (IOException _) {
@@ -56,11 +62,30 @@ record PortProbe(Url url, Deadline deadline) {
         }
     }
 
+    private Socket connect() throws IOException {
+        if (tunnel.isPresent()) {
+            return tunnel.get().open(url, Duration.ofMillis(Math.min(TUNNEL_MILLIS, millisLeft())));
+        }
+        var address = new InetSocketAddress(url.host(), url.port());
+        var socket = new Socket(Proxy.NO_PROXY);
+        try {
+            socket.connect(address, (int) Math.min(CONNECT_MILLIS, millisLeft()));
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private String dialed() {
+        return tunnel.map(way -> way.farEnd(url)).orElse(url).host();
+    }
+
     private Contact tls(Socket socket, OwnCertificates own) throws IOException {
         var notes = new HandshakeNotes(own);
         var refusesUs = false;
         try (var secured =
-                (SSLSocket) notes.context().getSocketFactory().createSocket(socket, url.host(), url.port(), true)) {
+                (SSLSocket) notes.context().getSocketFactory().createSocket(socket, dialed(), url.port(), true)) {
             secured.startHandshake();
             // With TLS 1.3 the verdict on our certificate comes after the handshake, in the place of an answer.
             askVersion(secured);
@@ -73,7 +98,7 @@ record PortProbe(Url url, Deadline deadline) {
         }
         var shown = notes.shown();
         return shown.isPresent()
-                ? new Contact.Tls(url.host(), shown.get(), notes.authorities(), refusesUs)
+                ? new Contact.Tls(dialed(), shown.get(), notes.authorities(), refusesUs)
                 : new Contact.Open();
     }
 

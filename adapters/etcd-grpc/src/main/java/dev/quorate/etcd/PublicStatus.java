@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.EndpointView.Status;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.Tunnel;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
@@ -29,16 +30,18 @@ final class PublicStatus {
             Pattern.compile("^etcd_server_version\\{server_version=\"([^\"]+)\"", Pattern.MULTILINE);
 
     private final Trust trust;
+    private final Optional<Tunnel> tunnel;
     private final ExecutorService threads;
 
-    PublicStatus(Trust trust, ExecutorService threads) {
+    PublicStatus(Trust trust, Optional<Tunnel> tunnel, ExecutorService threads) {
         this.trust = trust;
+        this.tunnel = tunnel;
         this.threads = threads;
     }
 
     /// Empty if a part is missing, as on a port that serves only gRPC.
     Optional<Status> of(Channel channel, Url endpoint, Deadline deadline) {
-        try (var http = HttpConnection.to(endpoint, trust, Optional.empty(), threads, Waits.left(deadline))) {
+        try (var http = HttpConnection.to(endpoint, trust, tunnel, Optional.empty(), threads, Waits.left(deadline))) {
             var header = header(channel, deadline);
             return of(header, http.get("/metrics").body());
         } catch (IOException | StatusRuntimeException _) {

@@ -7,9 +7,11 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -22,8 +24,10 @@ final class Session implements AutoCloseable {
     private final Client client;
     private final Deadline deadline;
     private final ClientInterceptor login;
+    private final Optional<ManagedChannel> detour;
 
-    private Session(Client client, Deadline deadline, ClientInterceptor login) {
+    private Session(Client client, Deadline deadline, ClientInterceptor login, Optional<ManagedChannel> detour) {
+        this.detour = detour;
         this.login = login;
         this.client = client;
         this.deadline = deadline;
@@ -33,7 +37,10 @@ final class Session implements AutoCloseable {
     static Session open(Dialer dialer, Logins logins, Url endpoint, Duration within) {
         var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
         var login = logins.fresh(endpoint, within).onEachCall();
-        return new Session(dialer.client(endpoint, within, List.of(login, until(deadline))), deadline, login);
+        var detour = dialer.detour(endpoint, within);
+        // The first interceptor is the last to see a call.
+        var interceptors = List.of(into(detour), login, until(deadline));
+        return new Session(dialer.client(endpoint, within, interceptors), deadline, login, detour);
     }
 
     ClientInterceptor login() {
@@ -52,6 +59,18 @@ final class Session implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+        detour.ifPresent(ManagedChannel::shutdownNow);
+    }
+
+    /// With a detour, jetcd's own channel gets no call, and so never connects.
+    private static ClientInterceptor into(Optional<ManagedChannel> detour) {
+        return new ClientInterceptor() {
+            @Override
+            public <Q, A> ClientCall<Q, A> interceptCall(
+                    MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+                return (detour.isPresent() ? detour.get() : next).newCall(method, options);
+            }
+        };
     }
 
     private static ClientInterceptor until(Deadline deadline) {

@@ -3,6 +3,7 @@ package dev.quorate.etcd;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.Tunnel;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -30,7 +31,8 @@ record SilenceCause(Silence kind, String clause) {
             return new SilenceCause(Silence.TLS, unusable.clause());
         }
         var failure = Failure.of(thrown);
-        return denied(failure)
+        return closed(failure)
+                .or(() -> denied(failure))
                 .or(() -> tls(failure))
                 .or(() -> late(failure, within))
                 .or(() -> unreachable(failure))
@@ -44,7 +46,8 @@ record SilenceCause(Silence kind, String clause) {
             return new SilenceCause(Silence.TLS, unusable.clause());
         }
         var failure = Failure.of(thrown);
-        return tls(failure)
+        return closed(failure)
+                .or(() -> tls(failure))
                 .or(() -> late(failure, within))
                 .or(() -> failure.cause(UnresolvedAddressException.class).map(_ -> unresolved()))
                 .or(() -> unreachable(failure))
@@ -54,6 +57,10 @@ record SilenceCause(Silence kind, String clause) {
 
     static SilenceCause late(Duration within) {
         return new SilenceCause(Silence.TIMEOUT, "no answer within " + within.toMillis() + " ms");
+    }
+
+    private static Optional<SilenceCause> closed(Failure failure) {
+        return failure.cause(Tunnel.Closed.class).map(closed -> new SilenceCause(Silence.TUNNEL, closed.clause()));
     }
 
     private static Optional<SilenceCause> denied(Failure failure) {

@@ -127,7 +127,8 @@ final class SnapshotSaver {
         return switch (why.kind()) {
             case TIMEOUT -> late(via, within);
             case TLS, DENIED -> new Refused(via + " gives no snapshot: " + why.clause() + ".");
-            case REFUSED, OTHER -> new NotNow(via + " sent no complete snapshot: " + why.clause() + ". None was kept.");
+            case REFUSED, OTHER, TUNNEL ->
+                new NotNow(via + " sent no complete snapshot: " + why.clause() + ". None was kept.");
         };
     }
 

@@ -25,7 +25,7 @@ record VitalsCall(EtcdAccess access, Trust trust, RootCheck rootCheck, CallThrea
         var shakes = parts.contains(Vitals.Part.HANDSHAKE);
         var port = begin(shakes || parts.contains(Vitals.Part.CONNECTION), () -> {
             // It ends a little earlier, to hand over what it has seen until then.
-            var probe = new PortProbe(endpoint, Waits.before(deadline, within.dividedBy(10)));
+            var probe = new PortProbe(endpoint, access.tunnel(), Waits.before(deadline, within.dividedBy(10)));
             return Optional.of(shakes ? probe.handshake(own) : probe.connection());
         });
         return new Vitals(
@@ -37,7 +37,8 @@ record VitalsCall(EtcdAccess access, Trust trust, RootCheck rootCheck, CallThrea
 
     /// etcd asks for no login here.
     private Optional<Metrics> metrics(Url endpoint, Duration within) throws InterruptedException {
-        try (var http = HttpConnection.to(endpoint, trust, Optional.empty(), calling.threads(), within)) {
+        try (var http =
+                HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), calling.threads(), within)) {
             var text = http.getLong("/metrics").body();
             return Metrics.parse(clock.now(), text);
         } catch (IOException | Trust.Unusable _) {

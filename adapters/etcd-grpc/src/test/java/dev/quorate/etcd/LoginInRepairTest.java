@@ -128,7 +128,7 @@ final class LoginInRepairTest {
         var real = until(bot(), first, LoginInRepairTest::isCurrent).status();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             RawGrpc.to(first, channel -> {
-                var told = new PublicStatus(new Trust(Optional.empty()), threads)
+                var told = new PublicStatus(new Trust(Optional.empty()), Optional.empty(), threads)
                         .of(channel, first, Waits.deadline(PATIENCE))
                         .orElseThrow();
                 assertThat(told)

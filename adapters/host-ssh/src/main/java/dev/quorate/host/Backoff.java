@@ -1,6 +1,5 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// second; these pauses keep the penalties from adding up.
 final class Backoff {
     private final Clock clock;
-    private final Map<Address, Refusal> refusals = new ConcurrentHashMap<>();
+    private final Map<SshSettings.Login, Refusal> refusals = new ConcurrentHashMap<>();
 
     Backoff(Clock clock) {
         this.clock = clock;
@@ -23,14 +22,14 @@ final class Backoff {
     private record Refusal(Dialer.Closed answer, Duration until) {}
 
     /// Returns the last refusal while the host's pause lasts.
-    Optional<Dialer.Closed> answer(Address host) {
-        return Optional.ofNullable(refusals.get(host))
+    Optional<Dialer.Closed> answer(SshSettings.Login login) {
+        return Optional.ofNullable(refusals.get(login))
                 .filter(refusal -> clock.elapsed().compareTo(refusal.until()) < 0)
                 .map(Refusal::answer);
     }
 
-    Dialer.Closed refused(Address host, Dialer.Closed answer, Duration pause) {
-        refusals.put(host, new Refusal(answer, clock.elapsed().plus(pause)));
+    Dialer.Closed refused(SshSettings.Login login, Dialer.Closed answer, Duration pause) {
+        refusals.put(login, new Refusal(answer, clock.elapsed().plus(pause)));
         return answer;
     }
 }

@@ -47,8 +47,6 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
 
     private static final Duration AT_LEAST = Duration.ofMillis(200);
 
-    private static final byte[] WORD = "go\n".getBytes(StandardCharsets.US_ASCII);
-
     Command {
         arguments = List.copyOf(arguments);
     }
@@ -68,9 +66,10 @@ record Command(Script script, List<String> arguments, Input input, Optional<Comm
     }
 
     /// Writes the script's stdin: the start signal, if the script waits for one, and then its input.
-    void feed(OutputStream stdin) throws IOException {
+    /// The host ignores a signal that takes longer than `holds` to arrive.
+    void feed(OutputStream stdin, Duration holds) throws IOException {
         if (script.changes()) {
-            stdin.write(WORD);
+            stdin.write(("go " + holds.toMillis() / 10 + "\n").getBytes(StandardCharsets.US_ASCII));
         }
         input.into(stdin);
     }

@@ -5,14 +5,17 @@ import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.port.Clock;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import net.schmizz.keepalive.KeepAliveProvider;
@@ -21,7 +24,6 @@ import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.LoggerFactory;
 import net.schmizz.sshj.userauth.UserAuthException;
-import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
 import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
@@ -36,10 +38,6 @@ final class Dialer {
     /// How long closing a channel, or a request of the protocol, may wait for the other side.
     private static final int REQUEST_MILLIS = 3000;
 
-    /// Group read access is left to the configuration, because systemd hands over credentials as group-readable.
-    private static final Set<PosixFilePermission> OF_OTHERS =
-            Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
-
     /// OpenSSH's penalties on our address for a connection without a login, and for a refused key.
     private static final Duration FOR_LEAVING = Duration.ofSeconds(1);
 
@@ -48,12 +46,21 @@ final class Dialer {
     /// The shortest time for which OpenSSH turns an address away.
     private static final Duration WHILE_TURNED_AWAY = Duration.ofSeconds(15);
 
-    private final SshSettings settings;
+    static final Answer.NotSent NO_ROUTE = new Answer.NotSent(
+            Obstacle.UNREACHABLE,
+            "there is no route to it",
+            "Check that the host is powered on and its network is up.");
+
+    private static final Logger LOG = org.slf4j.LoggerFactory.getLogger(Dialer.class);
+
+    private final Clock clock;
     private final Backoff backoff;
+    private final KeyFiles keyFiles = new KeyFiles();
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private final DefaultConfig config = new DefaultConfig();
 
-    Dialer(SshSettings settings, Clock clock) {
-        this.settings = settings;
+    Dialer(Clock clock) {
+        this.clock = clock;
         this.backoff = new Backoff(clock);
         EcdsaName.register();
         config.setLoggerFactory(new Silence());
@@ -69,40 +76,54 @@ final class Dialer {
 
     record Closed(Answer.NotSent why) implements Dialed {}
 
-    SshSettings.Login login(Address host) {
-        return settings.login(host);
-    }
-
-    /// Connects. `dialing` gets the client first, so that a caller that runs out of time can close it.
-    Dialed dial(Address host, Deadline deadline, Consumer<SSHClient> dialing) {
+    /// Connects, through `jump` if there is one. `dialing` gets the client first, so that a caller that runs out of
+    /// time can close it.
+    Dialed dial(SshSettings.Login login, Optional<Forwarder> jump, Deadline deadline, Consumer<SSHClient> dialing) {
         PinnedKeys pinned;
         try {
             pinned = new PinnedKeys(
-                    Files.readString(settings.knownHosts()).replace("\ufeff", ""), config.getLoggerFactory());
+                    Files.readString(login.knownHosts()).replace("\ufeff", ""), config.getLoggerFactory());
         } catch (IOException | RuntimeException e) {
             return closed(
                     Obstacle.HOST_KEY,
-                    "the known-hosts file " + settings.knownHosts() + " cannot be read",
+                    "the known-hosts file " + login.knownHosts() + " cannot be read",
                     "Put the host keys into it, one per line as ssh-keyscan prints them. Make it readable for the"
                             + " bot's user.");
         }
         var client = new SSHClient(config);
-        KeyProvider key;
+        Credentials credentials;
         try {
-            key = key(client);
+            credentials = Credentials.of(login, client, keyFiles, clock.now(), deadline);
         } catch (UnusableKeyException e) {
-            return closed(Obstacle.LOGIN, e.why, e.instead);
+            return new Closed(e.answer());
         }
-        var refused = backoff.answer(host);
+        var refused = backoff.answer(login);
         if (refused.isPresent()) {
             return refused.get();
         }
         dialing.accept(client);
-        var dialed = connect(client, host, pinned, key, deadline);
+        var dialed = connect(client, login, jump, pinned, deadline)
+                .<Dialed>map(failure -> failure)
+                .orElseGet(() -> authenticate(client, login, credentials));
         if (dialed instanceof Closed) {
             disconnect(client);
         }
         return dialed;
+    }
+
+    static Socket directly(Address host, int port, Deadline deadline) throws IOException {
+        var socket = new Socket(Proxy.NO_PROXY);
+        try {
+            socket.connect(new InetSocketAddress(host.value(), port), deadline.remainingMillis());
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    static Closed goingDown() {
+        return closed(Obstacle.OTHER, "the bot is shutting down", "Ask again when it is back.");
     }
 
     /// Disconnects without blocking the caller, because a frozen host can stall that for as long as it is frozen.
@@ -121,30 +142,37 @@ final class Dialer {
         });
     }
 
-    private Dialed connect(SSHClient client, Address host, PinnedKeys pinned, KeyProvider key, Deadline deadline) {
-        var login = settings.login(host);
+    /// Returns why there is no connection, if there is none.
+    private Optional<Closed> connect(
+            SSHClient client, SshSettings.Login login, Optional<Forwarder> jump, PinnedKeys pinned, Deadline deadline) {
         var banner = new SshBanner();
         try {
-            client.setSocketFactory(banner.factory());
+            client.setSocketFactory(
+                    jump.isEmpty()
+                            ? banner.factory()
+                            : banner.factory(jump.get().open(login.address(), login.port(), deadline)));
             client.addHostKeyVerifier(pinned);
             client.setConnectTimeout(deadline.remainingMillis());
             client.setTimeout(deadline.remainingMillis());
             client.getTransport().setTimeoutMs(deadline.remainingMillis());
             watch(client);
-            client.connect(host.value(), login.port());
+            client.connect(login.address().value(), login.port());
+            return Optional.empty();
         } catch (IOException | RuntimeException e) {
-            return pinned.objection()
-                    .map(no -> backoff.refused(host, closed(Obstacle.HOST_KEY, no.why(), no.instead()), FOR_LEAVING))
+            return Optional.of(pinned.objection()
+                    .map(no -> backoff.refused(login, closed(Obstacle.HOST_KEY, no.why(), no.instead()), FOR_LEAVING))
                     .orElseGet(() -> banner.isRejecting()
-                            ? backoff.refused(host, rejected(), WHILE_TURNED_AWAY)
-                            : unreachable(e, login.port()));
+                            ? backoff.refused(login, rejected(), WHILE_TURNED_AWAY)
+                            : unreachable(e, login.port())));
         }
-        return authenticate(client, host, login, key);
     }
 
-    private Dialed authenticate(SSHClient client, Address host, SshSettings.Login login, KeyProvider key) {
+    private Dialed authenticate(SSHClient client, SshSettings.Login login, Credentials credentials) {
         try {
-            client.authPublickey(login.user(), key);
+            client.auth(login.user(), credentials.offers());
+            credentials.flaws().stream()
+                    .filter(logged::add)
+                    .forEach(flaw -> LOG.warn("{}; another key still works", flaw));
             client.getConnection().setTimeoutMs(REQUEST_MILLIS);
             client.getSocket().setSoTimeout(0);
             // Make closing discard undelivered data. Otherwise the kernel would keep sending it for minutes, and an
@@ -152,15 +180,8 @@ final class Dialer {
             client.getSocket().setSoLinger(true, 0);
             return new Open(client);
         } catch (IOException | RuntimeException e) {
-            return isRefusal(e)
-                    ? backoff.refused(
-                            host,
-                            closed(
-                                    Obstacle.LOGIN,
-                                    "it refuses our key for user " + login.user(),
-                                    "Add the public key of " + settings.privateKey()
-                                            + " to that user's authorized_keys."),
-                            FOR_A_REFUSED_KEY)
+            return isRefusal(e) || credentials.hasAgentDeclined()
+                    ? backoff.refused(login, new Closed(credentials.refusal()), FOR_A_REFUSED_KEY)
                     : unreachable(e, login.port());
         }
     }
@@ -178,33 +199,6 @@ final class Dialer {
         }
     }
 
-    private KeyProvider key(SSHClient client) throws UnusableKeyException {
-        var file = settings.privateKey();
-        refuseIfReadableByOthers(file);
-        try {
-            var key = client.loadKeys(file.toString());
-            key.getPrivate();
-            return key;
-        } catch (IOException | RuntimeException e) {
-            throw new UnusableKeyException(
-                    "the private key " + file + " cannot be used",
-                    "It must be a private key in OpenSSH's format without a passphrase.");
-        }
-    }
-
-    private static void refuseIfReadableByOthers(Path file) throws UnusableKeyException {
-        try {
-            if (Files.getPosixFilePermissions(file).stream().anyMatch(OF_OTHERS::contains)) {
-                throw new UnusableKeyException(
-                        "the private key " + file + " can be read by others", "Run: chmod 0600 " + file);
-            }
-        } catch (IOException e) {
-            throw new UnusableKeyException(
-                    "the private key " + file + " cannot be read",
-                    "Put the key there, mode 0600, owned by the bot's user.");
-        }
-    }
-
     private static Closed unreachable(Exception failure, int port) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {
@@ -214,11 +208,11 @@ final class Dialer {
                             "it does not answer on port " + port + " in time",
                             "Check that the host is up and not frozen, and that no firewall drops our packets.");
                 }
+                case NoWay noWay -> {
+                    return new Closed(noWay.answer());
+                }
                 case NoRouteToHostException _ -> {
-                    return closed(
-                            Obstacle.UNREACHABLE,
-                            "there is no route to it",
-                            "Check that the host is powered on and its network is up.");
+                    return new Closed(NO_ROUTE);
                 }
                 case ConnectException _ -> {
                     return closed(
@@ -250,18 +244,6 @@ final class Dialer {
 
     private static Closed closed(Obstacle obstacle, String why, String instead) {
         return new Closed(new Answer.NotSent(obstacle, why, instead));
-    }
-
-    private static final class UnusableKeyException extends Exception {
-        private static final long serialVersionUID = 1;
-        private final String why;
-        private final String instead;
-
-        UnusableKeyException(String why, String instead) {
-            super(why);
-            this.why = why;
-            this.instead = instead;
-        }
     }
 
     /// Silences sshj, which logs a stack trace for each broken connection. We report those that matter in words.

@@ -6,26 +6,30 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /// Closes connections that nobody uses, for all clusters of a bot: each costs two threads and 0.4 MB.
-public final class IdleConnections {
+final class IdleConnections {
     private static final int MOST = 32;
 
     /// The default time that a plan waits for approval.
     private static final Duration LONGEST = Duration.ofMinutes(15);
 
-    private final SequencedMap<SshConnection, Duration> lastUsed = new LinkedHashMap<>();
+    private final SequencedMap<Connection, Duration> lastUsed = new LinkedHashMap<>();
     private final Clock clock;
 
-    public IdleConnections(Clock clock) {
+    interface Connection {
+        void disconnectIfIdle();
+    }
+
+    IdleConnections(Clock clock) {
         this.clock = clock;
     }
 
-    synchronized void used(SshConnection link) {
+    synchronized void used(Connection link) {
         lastUsed.putLast(link, clock.elapsed());
         trim();
     }
 
     /// Closes surplus and old connections. One in use stays open and is listed again when that use ends.
-    public synchronized void trim() {
+    synchronized void trim() {
         while (lastUsed.size() > MOST
                 || (!lastUsed.isEmpty()
                         && lastUsed.firstEntry().getValue().plus(LONGEST).compareTo(clock.elapsed()) < 0)) {

@@ -21,7 +21,7 @@ import net.schmizz.sshj.transport.verification.OpenSSHKnownHosts;
 /// The host keys that an operator pinned. No key is ever learned, and a host with another key is rejected. sshj
 /// reports unknown and changed keys alike, with an MD5 fingerprint; this class distinguishes them.
 final class PinnedKeys extends OpenSSHKnownHosts {
-    private static final int DEFAULT_PORT = 22;
+    static final int DEFAULT_PORT = 22;
 
     /// RSA keys sign with SHA-2 since OpenSSH 8.8. known_hosts names the key type; the protocol names the signature.
     private static final List<String> RSA_SIGNATURES = List.of("rsa-sha2-512", "rsa-sha2-256");

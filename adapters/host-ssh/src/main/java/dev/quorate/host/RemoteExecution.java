@@ -134,7 +134,7 @@ final class RemoteExecution {
     /// A command that ends without reading its stdin is not an error here; its exit status gives the result.
     private void feed(Session.Command running, Deadline deadline) {
         try (var stdin = new StdinWriter(running, this::disconnect, deadline)) {
-            command.feed(stdin);
+            command.feed(stdin, sending.later(ON_ITS_WAY).remaining());
         } catch (IOException e) {
             // The streams and the exit status show the result.
         }

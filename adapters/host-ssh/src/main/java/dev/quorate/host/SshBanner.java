@@ -19,38 +19,52 @@ final class SshBanner {
         return said.indexOf(NOT_NOW) == 0;
     }
 
-    /// Returns a factory for sockets that capture this text.
+    /// Returns a factory for a direct socket that captures this text.
     SocketFactory factory() {
-        return new Factory();
+        return new Factory(new Socket() {
+            @Override
+            public InputStream getInputStream() throws IOException {
+                return capturing(super.getInputStream());
+            }
+        });
     }
 
-    private final class Listening extends Socket {
-        /// sshj reads the identification byte by byte, and everything after it in larger pieces.
-        @Override
-        public InputStream getInputStream() throws IOException {
-            return new FilterInputStream(super.getInputStream()) {
-                @Override
-                public int read() throws IOException {
-                    var one = super.read();
-                    if (one >= 0 && said.length() < NOT_NOW.length()) {
-                        said.append((char) one);
-                    }
-                    return one;
-                }
+    /// Returns a factory that hands out this socket, which captures the text from now on.
+    SocketFactory factory(ForwardedSocket forwarded) {
+        forwarded.readThrough(this::capturing);
+        return new Factory(forwarded);
+    }
 
-                @Override
-                public int read(byte[] into, int from, int length) throws IOException {
-                    return in.read(into, from, length);
+    /// sshj reads the identification byte by byte, and everything after it in larger pieces.
+    private InputStream capturing(InputStream stream) {
+        return new FilterInputStream(stream) {
+            @Override
+            public int read() throws IOException {
+                var one = super.read();
+                if (one >= 0 && said.length() < NOT_NOW.length()) {
+                    said.append((char) one);
                 }
-            };
+                return one;
+            }
+
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
+                return in.read(into, from, length);
+            }
+        };
+    }
+
+    /// sshj asks for one socket without an address, and connects it unless it is connected.
+    private static final class Factory extends SocketFactory {
+        private final Socket socket;
+
+        Factory(Socket socket) {
+            this.socket = socket;
         }
-    }
 
-    /// sshj asks for unconnected sockets only.
-    private final class Factory extends SocketFactory {
         @Override
         public Socket createSocket() {
-            return new Listening();
+            return socket;
         }
 
         @Override

@@ -1,9 +1,10 @@
 package dev.quorate.host;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,14 +15,18 @@ import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
 
 /// One connection to a host. It is opened on first use, reused, and discarded and reopened after any failure.
-final class SshConnection implements AutoCloseable {
+final class SshConnection implements IdleConnections.Connection, AutoCloseable {
     /// sshd refuses the eleventh session of a connection (MaxSessions 10); we stay clear of it.
     private static final int MOST_CHANNELS = 8;
 
     /// A command starts within this time or never, because another bot acts ten seconds after our lease ends.
     private static final Duration SOON = Duration.ofSeconds(8);
 
-    private final Address host;
+    /// The failures that a jump host can cause too.
+    private static final Set<Obstacle> DOUBTFUL = Set.of(Obstacle.TIMEOUT, Obstacle.UNREACHABLE, Obstacle.OTHER);
+
+    private final SshSettings.Login login;
+    private final Optional<Forwarder> jump;
     private final Dialer dialer;
     private final Semaphore channels = new Semaphore(MOST_CHANNELS, true);
     private final ReentrantLock dialing = new ReentrantLock();
@@ -30,9 +35,10 @@ final class SshConnection implements AutoCloseable {
 
     private final IdleConnections idle;
 
-    SshConnection(Address host, Dialer dialer, IdleConnections idle) {
+    SshConnection(SshSettings.Login login, Optional<Forwarder> jump, Dialer dialer, IdleConnections idle) {
         this.idle = idle;
-        this.host = host;
+        this.login = login;
+        this.jump = jump;
         this.dialer = dialer;
     }
 
@@ -44,7 +50,7 @@ final class SshConnection implements AutoCloseable {
     record NoChannel(Answer.NotSent why) implements Opened {}
 
     String user() {
-        return dialer.login(host).user();
+        return login.user();
     }
 
     Answer run(Command command, Deadline deadline) {
@@ -61,10 +67,27 @@ final class SshConnection implements AutoCloseable {
                     "Wait for them, or see why the host is so slow.");
         }
         try {
-            return new RemoteExecution(this, command, sip, sending).within(deadline);
+            return blamed(new RemoteExecution(this, command, sip, sending).within(deadline));
         } finally {
             leave();
         }
+    }
+
+    /// A jump host that hangs looks like a host that hangs, and only the latter may count as gone.
+    private Answer blamed(Answer answer) {
+        return switch (answer) {
+            case Answer.Exited _ -> answer;
+            case Answer.NotSent(var obstacle, _, _) ->
+                DOUBTFUL.contains(obstacle)
+                        ? jump.flatMap(Forwarder::trouble)
+                                .<Answer>map(why -> why)
+                                .orElse(answer)
+                        : answer;
+            case Answer.Lost _ ->
+                jump.flatMap(Forwarder::trouble)
+                        .<Answer>map(trouble -> new Answer.Lost(trouble.obstacle(), trouble.why()))
+                        .orElse(answer);
+        };
     }
 
     boolean enter(Deadline deadline) {
@@ -81,7 +104,8 @@ final class SshConnection implements AutoCloseable {
         idle.used(this);
     }
 
-    void disconnectIfIdle() {
+    @Override
+    public void disconnectIfIdle() {
         if (channels.tryAcquire(MOST_CHANNELS)) {
             drop(client.get());
             channels.release(MOST_CHANNELS);
@@ -129,15 +153,10 @@ final class SshConnection implements AutoCloseable {
                 trying.accept(kept);
                 return new Dialer.Open(kept);
             }
-            return closed ? goingDown() : dialer.dial(host, deadline, trying.andThen(client::set));
+            return closed ? Dialer.goingDown() : dialer.dial(login, jump, deadline, trying.andThen(client::set));
         } finally {
             dialing.unlock();
         }
-    }
-
-    private static Dialer.Closed goingDown() {
-        return new Dialer.Closed(
-                new Answer.NotSent(Obstacle.OTHER, "the bot is shutting down", "Ask again when it is back."));
     }
 
     private boolean lock(Deadline deadline) {

@@ -26,10 +26,10 @@ import java.util.function.Consumer;
 /// most eight commands at once on either; all methods may be called from any number of threads.
 public final class SshHosts implements HostPort, AutoCloseable {
     private final Clock clock;
-    private final Dialer dialer;
     private final Redaction redaction;
     private final Look look;
-    private final IdleConnections idle;
+    private final SharedSsh shared;
+    private final Runnable leave;
 
     private final Map<Address, SshConnection> links = new ConcurrentHashMap<>();
 
@@ -50,14 +50,14 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     /// All output from a host passes through `redaction`.
     public SshHosts(SshSettings settings, Clock clock, Redaction redaction) {
-        this(settings, clock, redaction, new IdleConnections(clock));
+        this(settings, clock, redaction, new SharedSsh(clock));
     }
 
-    public SshHosts(SshSettings settings, Clock clock, Redaction redaction, IdleConnections idle) {
-        this.idle = idle;
+    public SshHosts(SshSettings settings, Clock clock, Redaction redaction, SharedSsh shared) {
+        this.shared = shared;
+        this.leave = shared.join();
         this.clock = clock;
         this.redaction = redaction;
-        this.dialer = new Dialer(settings, clock);
         this.settings = settings;
         this.clientPorts = new ConcurrentHashMap<>(settings.clientPorts());
         this.look = new Look(clock, redaction, clientPorts);
@@ -139,6 +139,7 @@ public final class SshHosts implements HostPort, AutoCloseable {
     public void close() {
         links.values().forEach(SshConnection::close);
         linksForData.values().forEach(SshConnection::close);
+        leave.run();
     }
 
     private SshConnection link(Action.OnHost action) {
@@ -147,11 +148,13 @@ public final class SshHosts implements HostPort, AutoCloseable {
 
     private SshConnection link(Address host) {
         return links.computeIfAbsent(
-                dialed.getOrDefault(host, host), address -> new SshConnection(address, dialer, idle));
+                dialed.getOrDefault(host, host),
+                address -> shared.connection(settings.login(address), SharedSsh.Lane.COMMANDS));
     }
 
     private SshConnection linkForData(Address host) {
         return linksForData.computeIfAbsent(
-                dialed.getOrDefault(host, host), address -> new SshConnection(address, dialer, idle));
+                dialed.getOrDefault(host, host),
+                address -> shared.connection(settings.login(address), SharedSsh.Lane.DATA));
     }
 }

@@ -3,33 +3,44 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Address;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// How the hosts of one cluster are reached.
 ///
-/// - `privateKey`: an unencrypted OpenSSH key that nobody else can read; a `-cert.pub` beside it is used
-/// - `knownHosts`: the pinned keys of the hosts or of their certificate authority; nothing is ever added to it
-/// - `others`: the hosts that differ from `user` and `port`
+/// - `logins`: the login for each host
 /// - `clientPorts`: etcd's client port on each host, 2379 by default; distinguishes it from another etcd there
-public record SshSettings(
-        String user,
-        Path privateKey,
-        Path knownHosts,
-        int port,
-        Map<Address, Login> others,
-        Map<Address, Integer> clientPorts) {
+public record SshSettings(Function<Address, Login> logins, Map<Address, Integer> clientPorts) {
+    /// One key and no jump host. `others` are the hosts that differ.
     public SshSettings(String user, Path privateKey, Path knownHosts, int port, Map<Address, Login> others) {
-        this(user, privateKey, knownHosts, port, others, Map.of());
+        this(
+                host -> others.getOrDefault(
+                        host, new Login(host, port, user, Keys.in(privateKey), knownHosts, Optional.empty())),
+                Map.of());
     }
 
     public SshSettings {
-        others = Map.copyOf(others);
         clientPorts = Map.copyOf(clientPorts);
     }
 
-    /// Who logs in, and at which port.
-    public record Login(String user, int port) {}
+    /// One sshd, and who logs in there.
+    ///
+    /// - `knownHosts`: the pinned keys of the hosts or of their certificate authority; nothing is ever added to it
+    /// - `jump`: the jump host that connects to this sshd, which may have a jump host itself
+    public record Login(Address address, int port, String user, Keys keys, Path knownHosts, Optional<Login> jump) {}
+
+    /// What proves who we are, in the order in which it is offered.
+    ///
+    /// - `file`: a private key that nobody else can read; a `-cert.pub` beside it is offered first
+    /// - `passphrase`: a file with the passphrase of that key
+    /// - `agent`: the socket of an ssh-agent
+    public record Keys(Optional<Path> file, Optional<Path> passphrase, Optional<Path> agent) {
+        public static Keys in(Path file) {
+            return new Keys(Optional.of(file), Optional.empty(), Optional.empty());
+        }
+    }
 
     Login login(Address host) {
-        return others.getOrDefault(host, new Login(user, port));
+        return logins.apply(host);
     }
 }

@@ -111,8 +111,8 @@ final class FaultyNetworkTest {
     @Test
     void an_act_that_does_not_say_soon_that_it_has_begun_is_called_off() throws InterruptedException {
         var end = new CountDownLatch(1);
-        try (var link = new SshConnection(
-                ScriptedHost.ADDRESS, new Dialer(settings, new TestClock()), new IdleConnections(new TestClock()))) {
+        try (var link = new SharedSsh(new TestClock())
+                .connection(settings.login(ScriptedHost.ADDRESS), SharedSsh.Lane.COMMANDS)) {
             assertThat(link.run(Command.of(Script.LOOK), Deadline.in(Duration.ofSeconds(30))))
                     .isInstanceOf(Answer.Exited.class);
             host.behave(shell -> {

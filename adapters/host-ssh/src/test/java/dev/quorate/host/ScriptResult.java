@@ -54,7 +54,7 @@ record ScriptResult(int status, String out, String err) {
 
     private static void feed(Process process, Command command) {
         try (var stdin = process.getOutputStream()) {
-            command.feed(stdin);
+            command.feed(stdin, ENOUGH);
         } catch (IOException e) {
             // A script that ends without reading all input reports the reason itself.
         }

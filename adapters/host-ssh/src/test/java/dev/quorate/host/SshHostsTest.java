@@ -680,7 +680,19 @@ final class SshHostsTest {
 
     private SshSettings at(int port) {
         return new SshSettings(
-                "root", host.privateKey(), host.knownHosts(), 22, Map.of(HOST, new SshSettings.Login("core", port)));
+                "root",
+                host.privateKey(),
+                host.knownHosts(),
+                22,
+                Map.of(
+                        HOST,
+                        new SshSettings.Login(
+                                HOST,
+                                port,
+                                "core",
+                                SshSettings.Keys.in(host.privateKey()),
+                                host.knownHosts(),
+                                Optional.empty())));
     }
 
     private static void wait(CountDownLatch latch) {

@@ -29,10 +29,8 @@ final class StdinWriterTest {
     @BeforeEach
     void a_host_and_a_link_to_it() throws IOException {
         host = new ScriptedHost(directory);
-        link = new SshConnection(
-                ScriptedHost.ADDRESS,
-                new Dialer(host.settings(), new TestClock()),
-                new IdleConnections(new TestClock()));
+        link = new SharedSsh(new TestClock())
+                .connection(host.settings().login(ScriptedHost.ADDRESS), SharedSsh.Lane.COMMANDS);
     }
 
     @AfterEach

@@ -21,7 +21,9 @@ public sealed interface EndpointView {
         TIMEOUT,
         TLS,
         DENIED,
-        OTHER
+        OTHER,
+        /// The way through SSH is closed, so nothing is known about the member.
+        TUNNEL
     }
 
     /// Maintenance.Status of one member. `leader` is MemberId.NOBODY if it knows none; sizes are in bytes.

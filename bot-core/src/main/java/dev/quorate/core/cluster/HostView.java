@@ -31,7 +31,9 @@ public sealed interface HostView {
         NO_SUDO,
         OTHER,
         /// The cluster is watched only through its API, so SSH was not tried.
-        NOT_CONFIGURED
+        NOT_CONFIGURED,
+        /// The way ends at a jump host, so nothing is known about this host.
+        JUMP_HOST
     }
 
     /// What we saw on the host in one visit.

@@ -32,6 +32,7 @@ final class UncheckedHost implements Detector {
         return seen.hosts().stream()
                 .flatMap(host -> host instanceof HostView.Unreached gone
                                 && gone.obstacle() != HostView.Obstacle.NOT_CONFIGURED
+                                && gone.obstacle() != HostView.Obstacle.JUMP_HOST
                                 && answers(seen, gone.address())
                         ? Stream.of(UNCHECKED
                                 .on(

@@ -55,14 +55,15 @@ final class UnreachableHost implements Detector {
                 || clear.members().stream().anyMatch(member -> member.isAt(host));
     }
 
-    /// Who objects to a certificate or a password is there.
+    /// Who objects to a certificate or a password is there. Who is behind a closed tunnel was not asked.
     private static Optional<EndpointView.Silent> silence(Address host, ClusterState seen) {
         return seen.endpoints().stream()
                 .filter(view -> view.endpoint().address().equals(host))
                 .filter(EndpointView.Silent.class::isInstance)
                 .map(EndpointView.Silent.class::cast)
-                .filter(silent ->
-                        silent.kind() != EndpointView.Silence.TLS && silent.kind() != EndpointView.Silence.DENIED)
+                .filter(silent -> silent.kind() != EndpointView.Silence.TLS
+                        && silent.kind() != EndpointView.Silence.TUNNEL
+                        && silent.kind() != EndpointView.Silence.DENIED)
                 .findFirst();
     }
 

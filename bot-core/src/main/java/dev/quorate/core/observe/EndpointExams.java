@@ -103,6 +103,7 @@ record EndpointExams(Watched cluster, Clock clock) {
                             case TLS, OTHER -> Set.of(Part.HANDSHAKE);
                             case DENIED -> Set.of(Part.DENIAL);
                             case REFUSED -> Set.of(Part.CONNECTION);
+                            case TUNNEL -> Set.<Part>of();
                             // Nobody waits again for a host that may be dead.
                             case TIMEOUT ->
                                 seen.facts(view.endpoint().address()).isPresent()
@@ -153,6 +154,7 @@ record EndpointExams(Watched cluster, Clock clock) {
                     case TLS, OTHER -> unfinished;
                     case TIMEOUT, REFUSED -> untried;
                     case DENIED -> first.denial().isEmpty();
+                    case TUNNEL -> false;
                 };
         };
         var denied = view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED;

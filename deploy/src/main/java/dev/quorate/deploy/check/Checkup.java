@@ -65,6 +65,7 @@ public final class Checkup {
             var findings =
                     awaited(List.of(new Part("store", executor.submit(() -> StoreFindings.of(configuration.store())))));
             findings.addAll(PolicyFindings.of(configuration));
+            findings.addAll(SshCertificateFindings.of(configuration, clock.now()));
             var done = new AtomicInteger();
             BatchRunner.each(connectedClusters, connected -> {
                         var lineage = drills.map(

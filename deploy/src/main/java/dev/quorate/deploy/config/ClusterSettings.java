@@ -3,9 +3,12 @@ package dev.quorate.deploy.config;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.host.SshTunnel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One cluster: what the core may know about it, and its adapters' credentials.
 ///
@@ -25,5 +28,33 @@ public record ClusterSettings(
 
     public record Login(String username, SecretFile password) {}
 
-    public record Ssh(String user, SecretFile key, Path knownHosts, int port) {}
+    /// - `address`: where sshd listens, if not at the host's own address
+    /// - `jumps`: the jump hosts, from the bot outward
+    /// - `tunnel`: present if etcd's API goes through SSH too
+    public record Ssh(
+            String user,
+            Keys keys,
+            Path knownHosts,
+            int port,
+            Optional<Address> address,
+            List<Jump> jumps,
+            Optional<SshTunnel.End> tunnel) {
+        public Ssh {
+            jumps = List.copyOf(jumps);
+        }
+    }
+
+    public record Jump(Address address, int port, String user, Keys keys, Path knownHosts) {}
+
+    /// Has a key, an agent's socket, or both.
+    public record Keys(Optional<SecretFile> key, Optional<SecretFile> passphrase, Optional<Path> agent) {}
+
+    /// The keys of all logins, on hosts and on jump hosts.
+    public List<Keys> sshKeys() {
+        return Stream.concat(ssh.stream(), hosts.values().stream())
+                .flatMap(login -> Stream.concat(
+                        Stream.of(login.keys()), login.jumps().stream().map(Jump::keys)))
+                .distinct()
+                .toList();
+    }
 }

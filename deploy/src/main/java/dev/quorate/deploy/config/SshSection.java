@@ -1,17 +1,41 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.deploy.config.ClusterSettings.Jump;
+import dev.quorate.deploy.config.ClusterSettings.Keys;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
 import dev.quorate.deploy.yaml.Mistakes;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.deploy.yaml.Section;
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.host.SshTunnel;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// Reads a cluster's `ssh` and the overrides for single hosts.
+/// Reads a cluster's `ssh`, its jump hosts, and the overrides for single hosts.
 final class SshSection {
-    private static final List<String> KEYS = List.of("user", "key", "known-hosts", "port");
+    private static final List<String> KEYS =
+            List.of("user", "key", "passphrase-file", "agent", "known-hosts", "port", "jump", "tunnel");
+    private static final List<String> OF_HOST =
+            List.of("user", "port", "address", "key", "passphrase-file", "agent", "jump");
+    private static final List<String> OF_JUMP =
+            List.of("host", "user", "port", "key", "passphrase-file", "agent", "known-hosts");
     private static final Pattern USER = Pattern.compile("[A-Za-z_][A-Za-z0-9._-]{0,31}");
+
+    /// A jump host as OpenSSH writes it.
+    private static final Pattern SHORT =
+            Pattern.compile("(?:(" + USER + ")@)?(?:\\[([^\\]]+)]|([^:@]+))(?::([1-9][0-9]{0,4}))?");
+
+    private static final String JUMP = "bastion.example.com, or USER@HOST:PORT";
     private static final int STANDARD_PORT = 22;
+    private static final int HIGHEST_PORT = 65535;
+    private static final int MOST_JUMPS = 4;
 
     private SshSection() {}
 
@@ -19,22 +43,127 @@ final class SshSection {
         var section = field.section(KEYS);
         var user = field.orElse(() -> user(section.need("user", "core")), "core");
         var port = section.read("port", SshSection::port, STANDARD_PORT);
+        var tunnel = section.read("tunnel", SshSection::tunnel, Optional.<SshTunnel.End>empty());
         var mistakes = new Mistakes();
-        var key = mistakes.read(() -> section.secret("key", "id_ed25519"));
+        var keys = mistakes.read(() -> keys(section));
         var knownHosts =
                 mistakes.read(() -> SecretFile.plain(section.need("known-hosts", "known_hosts"), "known_hosts"));
         mistakes.refuse();
-        return new Ssh(user, key.get(), knownHosts.get(), port);
+        var direct = new Ssh(user, keys.get(), knownHosts.get(), port, Optional.empty(), List.of(), tunnel);
+        var jumps = section.find("jump").map(at -> jumps(at, direct)).orElse(List.of());
+        if (jumps.isEmpty() && tunnel.equals(Optional.of(SshTunnel.End.JUMP))) {
+            throw section.need("tunnel", "jump").wrong("there is no jump host; add jump, or write host or loopback");
+        }
+        return new Ssh(user, keys.get(), knownHosts.get(), port, Optional.empty(), jumps, tunnel);
     }
 
-    /// A host may override only user and port. The key and the pinned host keys are the cluster's.
+    /// The pinned host keys and the tunnel are always the cluster's. So are the user and the key on its jump hosts.
     static Ssh changed(Ssh standard, YamlField field) {
-        var section = field.section(List.of("user", "port"));
+        var section = field.section(OF_HOST);
         return new Ssh(
                 section.read("user", SshSection::user, standard.user()),
-                standard.key(),
+                keysOr(standard.keys(), section),
                 standard.knownHosts(),
-                section.read("port", SshSection::port, standard.port()));
+                section.read("port", SshSection::port, standard.port()),
+                section.find("address").map(SshSection::address),
+                section.read("jump", at -> jumps(at, standard), standard.jumps()),
+                standard.tunnel());
+    }
+
+    private static Keys keysOr(Keys standard, Section section) {
+        return Stream.of("key", "passphrase-file", "agent")
+                        .anyMatch(key -> section.find(key).isPresent())
+                ? keys(section)
+                : standard;
+    }
+
+    private static Keys keys(Section section) {
+        var agent = section.find("agent").flatMap(SshSection::agent);
+        var passphrase = section.find("passphrase-file").map(at -> SecretFile.at(at, "passphrase"));
+        var isKeyless =
+                agent.isPresent() && passphrase.isEmpty() && section.find("key").isEmpty();
+        return new Keys(
+                isKeyless ? Optional.empty() : Optional.of(section.secret("key", "id_ed25519")), passphrase, agent);
+    }
+
+    /// The socket need not exist yet, because the agent may start after the bot.
+    private static Optional<Path> agent(YamlField field) {
+        var example = "true, or the path of its socket";
+        return switch (field.text(example).toLowerCase(Locale.ROOT)) {
+            case "false", "no", "off" -> Optional.empty();
+            case "true", "yes", "on" -> {
+                var socket = System.getenv().getOrDefault("SSH_AUTH_SOCK", "");
+                if (socket.isBlank()) {
+                    throw field.wrong("SSH_AUTH_SOCK is not set; write the path of the agent's socket");
+                }
+                yield Optional.of(Path.of(socket));
+            }
+            default -> Optional.of(field.path(example));
+        };
+    }
+
+    private static List<Jump> jumps(YamlField field, Ssh standard) {
+        if (!field.isList() && !field.isSection() && field.text(JUMP).equalsIgnoreCase("none")) {
+            return List.of();
+        }
+        var jumps = new ArrayList<Jump>();
+        for (var item : field.isList() ? field.items("[" + JUMP + "]") : List.of(field)) {
+            if (item.isSection()) {
+                jumps.add(jump(item.section(OF_JUMP), standard));
+            } else {
+                Stream.of(item.text(JUMP).split(",", -1))
+                        .forEach(word -> jumps.add(jump(item, word.strip(), standard)));
+            }
+        }
+        if (jumps.size() > MOST_JUMPS) {
+            throw field.wrong("more than " + MOST_JUMPS + " jump hosts; name only those on one way, in its order");
+        }
+        return jumps;
+    }
+
+    private static Jump jump(Section section, Ssh standard) {
+        return new Jump(
+                address(section.need("host", "bastion.example.com")),
+                section.read("port", SshSection::port, STANDARD_PORT),
+                section.read("user", SshSection::user, standard.user()),
+                keysOr(standard.keys(), section),
+                section.find("known-hosts")
+                        .map(at -> SecretFile.plain(at, "known_hosts"))
+                        .orElse(standard.knownHosts()));
+    }
+
+    private static Jump jump(YamlField field, String word, Ssh standard) {
+        var parts = SHORT.matcher(word);
+        var host = parts.matches() ? Objects.requireNonNullElse(parts.group(2), parts.group(3)) : "";
+        var port = host.isEmpty() || parts.group(4) == null ? STANDARD_PORT : Integer.parseInt(parts.group(4));
+        if (!Address.isValid(host) || port > HIGHEST_PORT) {
+            throw field.wrong("not a jump host; write " + JUMP);
+        }
+        return new Jump(
+                new Address(host),
+                port,
+                Objects.requireNonNullElse(parts.group(1), standard.user()),
+                standard.keys(),
+                standard.knownHosts());
+    }
+
+    private static Optional<SshTunnel.End> tunnel(YamlField field) {
+        var wanted = "jump, host, loopback or none";
+        return switch (field.text(wanted).toLowerCase(Locale.ROOT)) {
+            case "jump" -> Optional.of(SshTunnel.End.JUMP);
+            case "host" -> Optional.of(SshTunnel.End.HOST);
+            case "loopback" -> Optional.of(SshTunnel.End.LOOPBACK);
+            case "none" -> Optional.empty();
+            default -> throw field.wrong("not the end of a tunnel; write " + wanted);
+        };
+    }
+
+    private static Address address(YamlField field) {
+        var text = field.text("an IP address or a DNS name");
+        if (!Address.isValid(text)) {
+            throw field.wrong("not a host address; write an IP address or a DNS name");
+        }
+        return new Address(text);
     }
 
     private static String user(YamlField field) {
@@ -46,6 +175,6 @@ final class SshSection {
     }
 
     private static int port(YamlField field) {
-        return field.number(1, 65535);
+        return field.number(1, HIGHEST_PORT);
     }
 }

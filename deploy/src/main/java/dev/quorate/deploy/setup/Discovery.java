@@ -130,7 +130,7 @@ public final class Discovery {
                 + switch (telling.kind()) {
                     case TLS -> "give --cacert, --cert and --key, or --certs /etc/kubernetes/pki/etcd";
                     case DENIED -> "give --user and --password-file for an etcd user with the role root";
-                    case REFUSED, TIMEOUT, OTHER -> "name a running member, as in --endpoints 10.0.1.1:2379";
+                    case REFUSED, TIMEOUT, OTHER, TUNNEL -> "name a running member, as in --endpoints 10.0.1.1:2379";
                 };
     }
 

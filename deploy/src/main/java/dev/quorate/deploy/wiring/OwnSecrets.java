@@ -33,8 +33,10 @@ final class OwnSecrets {
         var files = new ArrayList<SecretFile>();
         cluster.auth().ifPresent(login -> files.add(login.password()));
         cluster.tls().flatMap(ClusterSettings.Tls::client).ifPresent(identity -> files.add(identity.key()));
-        cluster.ssh().ifPresent(ssh -> files.add(ssh.key()));
-        cluster.hosts().values().forEach(ssh -> files.add(ssh.key()));
+        for (var keys : cluster.sshKeys()) {
+            keys.key().ifPresent(files::add);
+            keys.passphrase().ifPresent(files::add);
+        }
         return files;
     }
 

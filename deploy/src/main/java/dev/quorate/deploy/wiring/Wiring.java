@@ -1,7 +1,7 @@
 package dev.quorate.deploy.wiring;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Tunnel;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.ClusterSettings.Login;
@@ -12,21 +12,19 @@ import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.etcd.EtcdAccess;
 import dev.quorate.etcd.EtcdByGeneration;
 import dev.quorate.etcd.EventLoops;
-import dev.quorate.host.IdleConnections;
+import dev.quorate.host.SharedSsh;
 import dev.quorate.host.SshHosts;
-import dev.quorate.host.SshSettings;
+import dev.quorate.host.SshTunnel;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Creates the connections to a cluster from its configuration, without opening them. `folder` is the bot's own, where
 /// snapshots are saved. All output from etcd and hosts passes through `redaction`.
-public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops loops, IdleConnections idle)
+public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops loops, SharedSsh shared)
         implements Access {
     private static final Logger LOG = LoggerFactory.getLogger(Wiring.class);
 
@@ -35,13 +33,12 @@ public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops l
         var redaction = new Redaction();
         redaction.learn(OwnSecrets.of(configuration));
         HiddenInLog.by(redaction);
-        return new Wiring(
-                configuration.store().folder(), clock, redaction, new EventLoops(), new IdleConnections(clock));
+        return new Wiring(configuration.store().folder(), clock, redaction, new EventLoops(), new SharedSsh(clock));
     }
 
     @Override
     public void closeIdle() {
-        idle.trim();
+        shared.closeIdle();
     }
 
     @Override
@@ -59,28 +56,18 @@ public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops l
                 cluster.tls().map(Wiring::tls),
                 cluster.auth().map(this::login),
                 folder.resolve("snapshots").resolve(cluster.inventory().name().value()),
-                loops);
+                loops,
+                tunnel(cluster));
         return new EtcdByGeneration(access, clock);
     }
 
     SshHosts hosts(ClusterSettings cluster, Ssh ssh) {
-        var clientPorts = new HashMap<Address, Integer>();
-        var inventory = cluster.inventory();
-        inventory
-                .moreHosts()
-                .forEach(host -> inventory.endpointAt(host).ifPresent(url -> clientPorts.put(host, url.port())));
-        inventory.endpoints().forEach(url -> clientPorts.put(url.address(), url.port()));
-        var others = cluster.hosts().entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, entry -> login(entry.getValue())));
-        return new SshHosts(
-                new SshSettings(ssh.user(), ssh.key().path(), ssh.knownHosts(), ssh.port(), others, clientPorts),
-                clock,
-                redaction,
-                idle);
+        return new SshHosts(SshLogins.of(cluster, ssh), clock, redaction, shared);
     }
 
-    private static SshSettings.Login login(Ssh ssh) {
-        return new SshSettings.Login(ssh.user(), ssh.port());
+    private Optional<Tunnel> tunnel(ClusterSettings cluster) {
+        return cluster.ssh()
+                .flatMap(ssh -> ssh.tunnel().map(end -> new SshTunnel(SshLogins.of(cluster, ssh), end, shared)));
     }
 
     private static EtcdAccess.Tls tls(Tls tls) {

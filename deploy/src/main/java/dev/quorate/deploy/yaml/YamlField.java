@@ -140,6 +140,14 @@ public record YamlField(Path file, String keyPath, int line, Node node, Mistakes
         throw wrong("expected a single value; write " + example);
     }
 
+    public boolean isList() {
+        return node instanceof Node.Items;
+    }
+
+    public boolean isSection() {
+        return node instanceof Node.Keys;
+    }
+
     public boolean flag() {
         return switch (text("true or false").toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;

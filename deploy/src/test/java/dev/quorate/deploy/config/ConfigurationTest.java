@@ -80,7 +80,14 @@ final class ConfigurationTest {
         assertThat(cluster.hosts()).doesNotContainKey(new Address("10.0.1.1"));
         assertThat(cluster.hosts().get(new Address("10.0.1.4"))).isEqualTo(standard);
         assertThat(cluster.hosts().get(new Address("10.0.1.5")))
-                .isEqualTo(new ClusterSettings.Ssh("core", standard.key(), standard.knownHosts(), 2222));
+                .isEqualTo(new ClusterSettings.Ssh(
+                        "core",
+                        standard.keys(),
+                        standard.knownHosts(),
+                        2222,
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty()));
     }
 
     @Test

@@ -145,7 +145,8 @@ final class WrongValues {
                 wrong(
                         "{port: 2222}",
                         "{prot: 2222}",
-                        "8: clusters.prod-eu.hosts.10.0.1.5.prot: unknown key; write one of user, port"),
+                        "8: clusters.prod-eu.hosts.10.0.1.5.prot: unknown key; write one of user, port, address, key,"
+                                + " passphrase-file, agent, jump"),
                 wrong(
                         "    rooms:",
                         "    cluster-id: prod\n    rooms:",

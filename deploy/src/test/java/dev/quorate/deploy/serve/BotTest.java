@@ -14,7 +14,7 @@ import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.deploy.wiring.Wiring;
 import dev.quorate.etcd.EventLoops;
-import dev.quorate.host.IdleConnections;
+import dev.quorate.host.SharedSsh;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -53,7 +53,7 @@ final class BotTest {
                         new SystemClock(),
                         new Redaction(),
                         new EventLoops(),
-                        new IdleConnections(new SystemClock())),
+                        new SharedSsh(new SystemClock())),
                 new SystemClock());
         bot.start(() -> {});
         return bot;
