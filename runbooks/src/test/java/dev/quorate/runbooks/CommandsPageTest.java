@@ -62,6 +62,8 @@ final class CommandsPageTest {
         return offer.sentence(offer.fields().stream()
                 .collect(Collectors.toMap(
                         field -> field.name(),
-                        field -> field.kind() == Phrase.Kind.COMMAND ? "save snapshot" : "7f3a91c2")));
+                        field -> field.kind() == Phrase.Kind.COMMAND
+                                ? "save snapshot"
+                                : field.kind() == Phrase.Kind.TIME ? "2h" : "7f3a91c2")));
     }
 }

@@ -75,6 +75,16 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     }
 
     @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        if (known.get(endpoint) != Generation.V3) {
+            return look(endpoint, deadline);
+        }
+        var time = new Time(deadline);
+        var view = today.glance(endpoint, deadline);
+        return isInDoubt(view, Generation.V3) ? look(endpoint, time.left()) : view;
+    }
+
+    @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
         var time = new Time(deadline);
         return port(generation(endpoint, deadline)).hash(endpoint, revision, time.left());

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// One cluster's etcd, over gRPC. Safe for many threads at once; every look and call has a connection of its
-/// own.
+/// own. Only glances keep theirs.
 final class GrpcEtcd implements EtcdPort, AutoCloseable {
     private final CallThreads calling;
     private final Dialer dialer;
@@ -51,15 +51,28 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
+        return looked(endpoint, deadline, () -> look.at(endpoint, deadline));
+    }
+
+    private interface Looking {
+        Look.Seen seen() throws Look.Unseen;
+    }
+
+    private EndpointView looked(Url endpoint, Duration deadline, Looking looking) {
         return calling.look(endpoint, deadline, began -> {
             try {
-                return began.answered(look.at(endpoint, deadline));
+                return began.answered(looking.seen());
             } catch (Look.Unseen unseen) {
                 return began.silent(unseen.why());
             } catch (StatusRuntimeException | Trust.Unusable e) {
                 return began.silent(SilenceCause.of(e, endpoint, deadline));
             }
         });
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return looked(endpoint, deadline, () -> look.briefly(endpoint, deadline));
     }
 
     @Override
@@ -114,6 +127,7 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
     @Override
     public void close() {
         calling.close();
+        look.close();
         dialer.close();
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.EndpointView.Status;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
+import io.etcd.jetcd.api.AlarmResponse;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -21,6 +22,8 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /// One look at one member, over a connection of its own: Status, a linearizable read, then the list and the
 /// alarms. Raw stubs: jetcd's client opens another channel for Status, cannot ask for a linearizable list
@@ -40,6 +43,7 @@ final class Look {
     private final Dialer dialer;
     private final Logins logins;
     private final PublicStatus publicStatus;
+    private final KeptChannels kept = new KeptChannels();
 
     Look(Dialer dialer, Logins logins, PublicStatus publicStatus) {
         this.dialer = dialer;
@@ -81,12 +85,46 @@ final class Look {
         }
     }
 
+    /// Looks over the connection of the last time. It is kept only while the member serves, so it is never one that
+    /// waits out a back-off. If it turns out to be broken, a new one gets the rest of the time.
+    Seen briefly(Url endpoint, Duration within) throws Unseen {
+        var deadline = Waits.deadline(within);
+        var old = kept.take(endpoint);
+        var channel = old.orElseGet(() -> dialer.channel(endpoint, within));
+        var serves = false;
+        try {
+            var line = logins.on(channel, endpoint, deadline, WITHOUT_LOGIN);
+            var answer = statusAnswer(line, deadline);
+            var status = status(answer);
+            var seen = new Seen(status, reading(line, deadline, status, within, answer.getErrorsCount() > 0));
+            serves = seen.reading() instanceof Current;
+            return seen;
+        } catch (Logins.NotNow noToken) {
+            return withoutLogin(channel, endpoint, deadline, within, noToken);
+        } catch (StatusRuntimeException e) {
+            if (!deadline.isExpired() && (old.isPresent() || Failure.of(e).wantsNewToken())) {
+                return once(endpoint, deadline, within);
+            }
+            throw e;
+        } finally {
+            if (serves) {
+                kept.keep(endpoint, channel);
+            } else {
+                channel.shutdownNow();
+            }
+        }
+    }
+
+    void close() {
+        kept.close();
+    }
+
     private Seen once(Url endpoint, Deadline deadline, Duration within) throws Unseen {
         var channel = dialer.channel(endpoint, within);
         try {
             var line = logins.on(channel, endpoint, deadline, WITHOUT_LOGIN);
             var status = status(line, deadline);
-            return new Seen(status, reading(line, deadline, status, within));
+            return new Seen(status, reading(line, deadline, status, within, true));
         } catch (Logins.NotNow noToken) {
             return withoutLogin(channel, endpoint, deadline, within, noToken);
         } finally {
@@ -126,20 +164,29 @@ final class Look {
     }
 
     private static Status status(Channel line, Deadline deadline) {
-        StatusResponse answer =
-                MaintenanceGrpc.newBlockingStub(line).withDeadline(deadline).status(StatusRequest.getDefaultInstance());
+        return status(statusAnswer(line, deadline));
+    }
+
+    private static StatusResponse statusAnswer(Channel line, Deadline deadline) {
+        return MaintenanceGrpc.newBlockingStub(line).withDeadline(deadline).status(StatusRequest.getDefaultInstance());
+    }
+
+    private static Status status(StatusResponse answer) {
         return Dialect.status(answer)
                 .orElseThrow(() -> io.grpc.Status.UNIMPLEMENTED
                         .withDescription("version " + answer.getVersion())
                         .asRuntimeException());
     }
 
-    private static Reading reading(Channel line, Deadline deadline, Status status, Duration within) {
+    /// Listing alarms is an entry in the log, which every member syncs. A status without errors shows that there are
+    /// none.
+    private static Reading reading(
+            Channel line, Deadline deadline, Status status, Duration within, boolean listsAlarms) {
         if (status.learner()) {
             return new NotCurrent("it is a learner");
         }
         try {
-            return afterABarrier(line, Waits.before(deadline, FOR_ITS_OWN_LIST));
+            return afterABarrier(line, Waits.before(deadline, FOR_ITS_OWN_LIST), listsAlarms);
         } catch (StatusRuntimeException e) {
             return new NotCurrent(whyNotCurrent(e, within), itsOwnList(line, deadline));
         }
@@ -147,9 +194,10 @@ final class Look {
 
     /// Fetches the list after the read has returned, so that it is at least as new. Listing alarms goes through Raft
     /// anyway, so it need not wait for the read.
-    private static Reading afterABarrier(Channel line, Deadline deadline) {
-        var alarming =
-                MaintenanceGrpc.newFutureStub(line).withDeadline(deadline).alarm(Dialect.allAlarms());
+    private static Reading afterABarrier(Channel line, Deadline deadline, boolean listsAlarms) {
+        Future<AlarmResponse> alarming = listsAlarms
+                ? MaintenanceGrpc.newFutureStub(line).withDeadline(deadline).alarm(Dialect.allAlarms())
+                : CompletableFuture.completedFuture(AlarmResponse.getDefaultInstance());
         var revision = revision(line, deadline);
         var members = ClusterGrpc.newBlockingStub(line).withDeadline(deadline).memberList(Dialect.currentMembers());
         var alarms = Waits.answer(alarming, deadline);

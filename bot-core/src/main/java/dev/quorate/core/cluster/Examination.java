@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 /// What a look collects only to find causes. A host or an endpoint that was not examined has no entry.
 
-public record Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs) {
+public record Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs, Past past) {
+
     public static final Examination NONE = new Examination(Map.of(), Map.of());
 
     public Examination {
@@ -18,8 +19,16 @@ public record Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoin
         this(hosts, endpoints, List.of());
     }
 
+    public Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs) {
+        this(hosts, endpoints, runs, Past.NONE);
+    }
+
     public Examination beside(List<OpenRun> open) {
-        return new Examination(hosts, endpoints, open);
+        return new Examination(hosts, endpoints, open, past);
+    }
+
+    public Examination after(Past remembered) {
+        return new Examination(hosts, endpoints, runs, remembered);
     }
 
     /// The one run that holds the cluster, if there is one.

@@ -1,6 +1,7 @@
 package dev.quorate.core.cluster;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -20,6 +21,17 @@ public record Histogram(NavigableMap<Double, Long> buckets) {
     public long slowerThan(Duration time) {
         var bucket = buckets.ceilingEntry(time.toMillis() / 1000.0);
         return bucket == null ? 0 : count() - bucket.getValue();
+    }
+
+    /// Returns the bound within which 99 of 100 stayed; the highest bound if more than that exceeded it.
+    public Duration nearlyAllWithin() {
+        var finite = buckets.headMap(Double.POSITIVE_INFINITY, false);
+        var bound = finite.entrySet().stream()
+                .filter(bucket -> 100 * bucket.getValue() >= 99 * count())
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(finite.isEmpty() ? 0.0 : finite.lastKey());
+        return Duration.ofMillis(Math.round(bound * 1000));
     }
 
     /// Returns the longest time that more than half are known to have exceeded.

@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What is read at an endpoint only to find a cause.
 ///
@@ -72,6 +73,16 @@ public record Vitals(
 
     public Vitals showingPeers(Contact peer) {
         return new Vitals(credentials, clientPort, denial, samples, peer, resampled);
+    }
+
+    /// Returns this reading with the last sample of an earlier one, and its certificates if this has none.
+    public Vitals following(Vitals earlier) {
+        var both = samples.isEmpty()
+                ? samples
+                : Stream.concat(earlier.latest().stream(), latest().stream()).toList();
+        var port = clientPort instanceof Contact.Untried ? earlier.clientPort : clientPort;
+        var peer = peerPort instanceof Contact.Untried ? earlier.peerPort : peerPort;
+        return new Vitals(credentials, port, denial, both, peer, resampled);
     }
 
     public Vitals sampledAgain(List<Metrics> all, Contact peer) {

@@ -22,6 +22,10 @@ final class BuiltIn {
                     "abort PLAN:PLAN?",
                     "end a halted run, and undo the steps that can be undone",
                     new Command.Orders(Order.ABORT)),
+            Command.of(
+                    "quiet TIME:TIME",
+                    "call nobody about this cluster for a time, as in 2h; `quiet off` ends that",
+                    new Command.Quiets()),
             Command.of("status RUN:RUN?", "open plans and runs, or one of them", new Command.Questions(Kind.STATUS)),
             Command.of(
                     "brief RUN:RUN?",

@@ -120,6 +120,7 @@ public record Colloquial(Grammar grammar, Known known) {
                 isCluster(cluster)
                         && (word.isEmpty() || kind == ParsedCommand.Kind.UPGRADE || isArgument(kind, lower(word)));
             case ParsedCommand.Wanted _,
+                    ParsedCommand.Quiet _,
                     ParsedCommand.Recheck _,
                     ParsedCommand.Approve _,
                     ParsedCommand.Deny _,

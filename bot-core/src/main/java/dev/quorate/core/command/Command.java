@@ -31,6 +31,8 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
 
     record Previews() implements Meaning {}
 
+    record Quiets() implements Meaning {}
+
     static Command of(String phrase, String summary, Meaning meaning) {
         return new Command(Phrase.of(phrase), summary, meaning);
     }
@@ -44,7 +46,7 @@ record Command(Phrase phrase, String summary, Meaning meaning) {
         return switch (meaning) {
             case Questions _, Inquires _, Rechecks _ -> QUESTIONS;
             case Asks _, Previews _ -> PLANS;
-            case Orders _, Approves _, Denies _, Withdraws _ -> DECISIONS;
+            case Orders _, Approves _, Denies _, Withdraws _, Quiets _ -> DECISIONS;
         };
     }
 

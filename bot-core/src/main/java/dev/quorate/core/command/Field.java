@@ -24,6 +24,7 @@ public record Field(String name, Phrase.Kind kind, boolean required, String abou
             case COMMAND -> "a command, as you would type it";
             case REASON -> "why; it goes on record";
             case VERSION -> "a version of etcd, as in 3.6";
+            case TIME -> "how long, as in 2h or 30m; or off";
         };
     }
 
@@ -32,6 +33,7 @@ public record Field(String name, Phrase.Kind kind, boolean required, String abou
     String typed(String value) {
         return switch (kind) {
             case COMMAND, REASON -> value.strip();
+            case TIME -> value.replaceAll("\\s+", "");
             case MEMBERS -> value.strip().replaceAll("[\\s,]+", ",");
             case MEMBER, NAME, SNAPSHOT, ADDRESS, CLUSTER, PLAN, RUN, VERSION ->
                 value.strip().replaceAll("[\\s,]+", "_");

@@ -143,6 +143,7 @@ public final class Grammar {
             case Command.Inquires(var question) -> inquiry(command, question, rest);
             case Command.Rechecks _ -> onPlan(command, rest, ParsedCommand.Recheck::new);
             case Command.Previews _ -> preview(rest);
+            case Command.Quiets _ -> QuietWords.parse(rest);
             case Command.Approves _ ->
                 onPlan(command, rest, plan -> new ParsedCommand.Approve(plan, rest.reason(), cluster(rest)));
             case Command.Withdraws _ -> onPlan(command, rest, ParsedCommand.Withdraw::new);
@@ -272,7 +273,8 @@ public final class Grammar {
         return switch (kind) {
             case ADDRESS -> new Ask.ForAddress(new Address(word));
             case NAME, SNAPSHOT -> new Ask.ForName(word);
-            case MEMBER, MEMBERS, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION -> new Ask.ForMember(new Target(word));
+            case MEMBER, MEMBERS, CLUSTER, PLAN, RUN, COMMAND, REASON, VERSION, TIME ->
+                new Ask.ForMember(new Target(word));
         };
     }
 

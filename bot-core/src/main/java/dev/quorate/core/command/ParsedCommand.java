@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,9 @@ public sealed interface ParsedCommand {
 
     /// Asks whether the plan still fits the cluster's state; changes nothing.
     record Recheck(String plan) implements ParsedCommand {}
+
+    /// Keeps the watch from beginning a message for this long. Zero ends that.
+    record Quiet(Optional<ClusterName> cluster, Duration time, Optional<String> reason) implements ParsedCommand {}
 
     /// An order to the current run. `plan` is present if the user named one.
     record Control(Order order, Optional<String> plan, Optional<ClusterName> cluster) implements ParsedCommand {}

@@ -41,6 +41,7 @@ final class ChannelSender<M> {
     private final Lines<M> lines;
     private final Cards<M> cards;
     private final Mentions<M> mentions;
+    private final IncidentMessages<M> incidents;
     private final HostLogs<M> logs;
     private final Pictures<M> pictures;
     private final BacklogReport<M> late;
@@ -52,6 +53,7 @@ final class ChannelSender<M> {
         var threads = new Threads(context.outbox(), context.dialect(), channel);
         late = new BacklogReport<>(sender, threads, context);
         mentions = new Mentions<>(sender, threads, context.rendering(), context.approvers());
+        incidents = new IncidentMessages<>(sender, threads, context.rendering());
         cards = new Cards<>(sender, threads, context, mentions);
         logs = new HostLogs<>(sender, threads, context, late);
         pictures = new Pictures<>(sender, threads, context);
@@ -89,7 +91,7 @@ final class ChannelSender<M> {
         if (!told.isAfter(now) || now.isBefore(sender.restingUntil())) {
             return told;
         }
-        var shown = NextTurn.sooner(cards.turn(), mentions.turn());
+        var shown = NextTurn.sooner(incidents.turn(), NextTurn.sooner(cards.turn(), mentions.turn()));
         var next = NextTurn.sooner(told, shown);
         if (!next.isAfter(now) || !waiting.isEmpty()) {
             return next;
@@ -116,6 +118,7 @@ final class ChannelSender<M> {
                     waiting.addLast(new Item.Opening(card.run()));
                 }
             }
+            case Notice.Incident incident -> incidents.add(entry, incident);
             case Notice.HostLines output -> logs.add(entry, output, Optional.empty());
             case Notice.HostSpill(var last, var slice) -> logs.add(entry, last, Optional.of(slice));
             case Notice.StepChanged step -> {

@@ -29,6 +29,7 @@ final class FallbackText {
             case Notice.VoteCast vote ->
                 "A vote on plan " + vote.plan() + (vote.counted() ? " counts." : " does not count.");
             case Notice.HealthSeen seen -> seen.healthy() ? "The cluster is healthy." : "The cluster is not healthy.";
+            case Notice.Incident incident -> incident.headlineOnly().text();
             case Notice.Refused _ -> "I did not do what was asked.";
             case Notice.Timed(var answer, _) -> gist(answer);
             case Notice.Abridged(var whole, _) -> gist(whole);

@@ -54,6 +54,8 @@ public abstract class SheetRendering<M> implements Rendering<M> {
             return isQuiet(answer);
         }
         return !(notice instanceof Notice.Refused
+                || (notice instanceof Notice.Incident incident
+                        && !incident.calls().isEmpty())
                 || notice instanceof Notice.RunChanged
                 || notice instanceof Notice.Broken
                 || (notice instanceof Notice.VoteCast vote && !vote.counted()));

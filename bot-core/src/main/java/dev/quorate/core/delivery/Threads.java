@@ -35,6 +35,10 @@ final class Threads {
         return "thread/" + channel + "/" + root;
     }
 
+    static String incidentKey(String id, String channel) {
+        return "incident/" + channel + "/" + id;
+    }
+
     static String planKey(String digest) {
         return "plan/" + digest;
     }
@@ -67,6 +71,7 @@ final class Threads {
                     Notice.Refused _,
                     Notice.Answered _,
                     Notice.Offered _,
+                    Notice.Incident _,
                     Notice.AlreadyAsked _,
                     Notice.Timed _,
                     Notice.Abridged _,
@@ -91,6 +96,11 @@ final class Threads {
     /// The message that is the run's card in this channel.
     Optional<String> card(RunId run) {
         return here(cardKey(run));
+    }
+
+    /// The watch's message of this id in this channel.
+    Optional<String> incident(String id) {
+        return here(incidentKey(id, channel));
     }
 
     /// The account that asked for it.

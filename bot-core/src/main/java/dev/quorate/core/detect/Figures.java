@@ -21,7 +21,7 @@ public final class Figures {
         return String.format(Locale.ROOT, "%,d", count);
     }
 
-    static String time(Duration time) {
+    public static String time(Duration time) {
         return time.toMillis() < 1000 ? time.toMillis() + " ms" : time.toSeconds() + " s";
     }
 
@@ -34,7 +34,7 @@ public final class Figures {
     }
 
     /// Makes a name that others have chosen, such as a key or a certificate's subject, fit to stand in our sentence.
-    static String foreign(String name) {
+    public static String foreign(String name) {
         var plain = name.replaceAll("[^\\w ./:=,*-]", "?");
         return plain.length() > LONGEST_NAME ? plain.substring(0, LONGEST_NAME) + "..." : plain;
     }

@@ -45,6 +45,7 @@ final class Completion {
             case SNAPSHOT -> those(here.stream().flatMap(Completion::snapshots), typed);
             case COMMAND -> grammar.complete(typed).stream().map(Candidate::of).toList();
             case VERSION -> those(versions(), typed);
+            case TIME -> those(Stream.of("30m", "2h", "8h", "off").map(Candidate::of), typed);
             case NAME, REASON -> List.of();
         };
     }

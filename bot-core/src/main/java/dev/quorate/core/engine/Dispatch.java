@@ -24,6 +24,7 @@ final class Dispatch {
     private final Rechecks rechecks;
     private final Votes votes;
     private final Orders orders;
+    private final Quieting quieting;
 
     Dispatch(
             Guide guide,
@@ -35,7 +36,8 @@ final class Dispatch {
             Asks asks,
             Rechecks rechecks,
             Votes votes,
-            Orders orders) {
+            Orders orders,
+            Quieting quieting) {
         this.guide = guide;
         this.notifier = notifier;
         this.filter = filter;
@@ -46,6 +48,7 @@ final class Dispatch {
         this.rechecks = rechecks;
         this.votes = votes;
         this.orders = orders;
+        this.quieting = quieting;
     }
 
     ReplayPolicy counts(Incoming incoming) {
@@ -100,7 +103,7 @@ final class Dispatch {
     /// Votes and orders do their own account lookup. `stop` gets none, because it must be quick.
     private Optional<Notice> refusalFor(Incoming incoming, ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.Question _, ParsedCommand.Inquiry _, ParsedCommand.Recheck _ ->
+            case ParsedCommand.Question _, ParsedCommand.Inquiry _, ParsedCommand.Recheck _, ParsedCommand.Quiet _ ->
                 refused(notifier.refusalFor(incoming.place()));
             case ParsedCommand.Wanted wanted ->
                 refused(notifier.refusalFor(incoming.place())
@@ -132,6 +135,7 @@ final class Dispatch {
             case ParsedCommand.Approve approve -> votes.approve(incoming, approve);
             case ParsedCommand.Deny deny -> votes.deny(incoming, deny);
             case ParsedCommand.Withdraw withdraw -> votes.withdraw(incoming, withdraw);
+            case ParsedCommand.Quiet quiet -> quieting.answer(incoming, quiet);
             case ParsedCommand.Control control -> orders.order(incoming, control);
         }
     }

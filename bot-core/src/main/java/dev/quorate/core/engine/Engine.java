@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.command.Candidate;
 import dev.quorate.core.command.Grammar;
@@ -8,6 +9,7 @@ import dev.quorate.core.command.Offer;
 import dev.quorate.core.command.Passwords;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
@@ -20,6 +22,11 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.question.StateLine;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.watch.Notebook;
+import dev.quorate.core.watch.Quiets;
+import dev.quorate.core.watch.Surroundings;
+import dev.quorate.core.watch.Watch;
+import dev.quorate.core.watch.WatchSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,6 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +60,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final Throttle throttle;
     private final Deliveries deliveries;
     private final Recovery recovery;
+    private final Watch watch;
     private final Clock clock;
     private final AtomicBoolean goingDown = new AtomicBoolean();
     /// True while the messages left over from before the start are being answered in order.
@@ -59,6 +68,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     public Engine(Parts parts) {
+        this(parts, WatchSettings.OFF);
+    }
+
+    public Engine(Parts parts, WatchSettings watching) {
         clock = parts.clock();
         grammar = new Grammar(parts.runbooks());
         notifier = new Notifier(parts.store().outbox(), clock);
@@ -80,17 +93,33 @@ public final class Engine implements MessageHandler, AutoCloseable {
         votes = new Votes(rooms, doubles, ledger, notifier, parts.people(), approverCheck, expiry, clock);
         people = parts.people();
         var asks = new Asks(parts, rooms, doubles, ledger, notifier, endpointChooser);
+        var furthest = new FurthestSeen(parts.store().sightings(), ledger.lineages());
+        UnaryOperator<ClusterState> remembering = seen -> OpenRuns.in(
+                furthest.in(
+                        seen, rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
+                ledger);
+        var notebook = new Notebook(parts.store().outbox());
+        var quiets = new Quiets(notebook, clock);
+        watch = new Watch(
+                rooms.queues().stream().map(RunQueue::cluster).toList(),
+                watching,
+                new Surroundings(
+                        remembering, name -> OpenRuns.of(name, ledger), notifier::tell, notebook, people, clock),
+                quiets);
+        var checkups =
+                new Checkups(seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))), clock);
         dispatch = new Dispatch(
                 new Guide(grammar, rooms, ledger, notifier),
                 notifier,
                 new MessageFilter(rooms, parts.people()),
                 approverCheck,
                 new Answers(grammar, rooms, ledger, notifier, parts.people(), parts.policy(), clock),
-                new Inquiries(parts, rooms, ledger, notifier),
+                new Inquiries(parts, rooms, notifier, checkups),
                 asks,
                 new Rechecks(rooms, ledger, notifier, clock),
                 votes,
-                new Orders(rooms, ledger, notifier, parts.people(), approverCheck, expiry, clock));
+                new Orders(rooms, ledger, notifier, parts.people(), approverCheck, expiry, clock),
+                new Quieting(parts, rooms, ledger, notifier, watch, quiets));
         recovery = new Recovery(rooms, ledger, votes, parts.policy(), expiry, clock);
     }
 
@@ -128,6 +157,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 catchingUp.set(false);
             }
         });
+    }
+
+    /// Start it after `recover`, so that it knows the open runs.
+    public Watch watch() {
+        return watch;
     }
 
     /// Looks at every cluster once, so that the first ask does not wait for class loading, handshakes and logins.
@@ -244,6 +278,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     @Override
     public void close() {
         goingDown.set(true);
+        watch.close();
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(CUT_SHORT_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -23,19 +23,12 @@ final class Inquiries {
     private final Notifier notifier;
     private final Checkups checkups;
 
-    Inquiries(Parts parts, Rooms rooms, Ledger ledger, Notifier notifier) {
+    Inquiries(Parts parts, Rooms rooms, Notifier notifier, Checkups checkups) {
         this.parts = parts;
         this.rooms = rooms;
 
         this.notifier = notifier;
-        var furthest = new FurthestSeen(parts.store().sightings(), ledger.lineages());
-        checkups = new Checkups(
-                seen -> OpenRuns.in(
-                        furthest.in(
-                                seen,
-                                rooms.queue(seen.name()).orElseThrow().cluster().inventory()),
-                        ledger),
-                parts.clock());
+        this.checkups = checkups;
     }
 
     void answer(Incoming incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {

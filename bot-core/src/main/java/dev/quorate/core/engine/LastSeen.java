@@ -33,12 +33,20 @@ final class LastSeen implements EtcdPort {
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
-        var view = etcd.look(endpoint, deadline);
+        return noted(etcd.look(endpoint, deadline));
+    }
+
+    private EndpointView noted(EndpointView view) {
         if (view instanceof EndpointView.Answered answered
                 && answered.reading() instanceof EndpointView.Current(_, var named, _)) {
             members = named;
         }
         return view;
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return noted(etcd.glance(endpoint, deadline));
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -78,6 +79,14 @@ final class Ledger {
                 new RunId(STAMP.format(plan.observedAt()) + "-" + plan.digest().brief());
         var entry = new Entry(run, 1, clock.now(), new RunEvent.Proposed(request, place, mirrors));
         return record(entry, Progress.of(List.of(entry)));
+    }
+
+    /// Records what needs neither a vote nor a run, and shows no card for it.
+    synchronized void note(Request request, Place place, String summary) {
+        var run = new RunId(
+                STAMP.format(request.posted()) + "-" + request.plan().digest().brief());
+        journal.append(run, 0, clock.now(), new RunEvent.Proposed(request, place));
+        journal.append(run, 1, clock.now(), new RunEvent.Closed(RunState.DONE, summary));
     }
 
     synchronized Progress append(RunId run, RunEvent event) {

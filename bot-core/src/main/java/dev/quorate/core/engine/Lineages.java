@@ -41,7 +41,7 @@ public final class Lineages {
         var found = new ArrayList<PastRun>();
         for (var run : journal.runs(cluster)) {
             try {
-                found.add(read(run));
+                Optional.of(read(run)).filter(PastRun::sawTheCluster).ifPresent(found::add);
             } catch (Journal.JournalException e) {
                 if (found.isEmpty()) {
                     throw e;

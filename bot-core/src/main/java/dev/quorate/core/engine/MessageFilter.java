@@ -39,6 +39,7 @@ final class MessageFilter {
             case ParsedCommand.Question _, ParsedCommand.Inquiry _, ParsedCommand.NotUnderstood _ -> true;
             case ParsedCommand.Wanted wanted -> wanted.preview();
             case ParsedCommand.Recheck _,
+                    ParsedCommand.Quiet _,
                     ParsedCommand.Approve _,
                     ParsedCommand.Deny _,
                     ParsedCommand.Withdraw _,

@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.notice.HaltedRunText;
@@ -13,10 +14,11 @@ final class OpenRuns {
     private OpenRuns() {}
 
     static ClusterState in(ClusterState seen, Ledger ledger) {
-        return seen.with(seen.exam()
-                .beside(ledger.open(seen.name()).stream()
-                        .map(run -> of(run, state(run)))
-                        .toList()));
+        return seen.with(seen.exam().beside(of(seen.name(), ledger)));
+    }
+
+    static List<OpenRun> of(ClusterName cluster, Ledger ledger) {
+        return ledger.open(cluster).stream().map(run -> of(run, state(run))).toList();
     }
 
     /// For a run that is about to halt.

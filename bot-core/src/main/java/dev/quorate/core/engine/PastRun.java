@@ -59,6 +59,11 @@ record PastRun(
                 entries.getLast().at());
     }
 
+    /// `quiet` is on record without a look.
+    boolean sawTheCluster() {
+        return !id.equals(new ClusterId(0));
+    }
+
     boolean isDone() {
         return state == RunState.DONE;
     }

@@ -62,6 +62,8 @@ public final class NoticeLayout {
             case Notice.Abridged(var whole, _) -> of(whole, budget);
             case Notice.HostSpill spill -> of(spill.told(), budget);
             case Notice.HealthSeen seen -> health(seen, budget);
+            case Notice.Incident incident ->
+                ReportLayout.inOneMessage(incident.report(), budget).calling(incident.calls());
             case Notice.Reported reported -> ReportLayout.of(reported.report(), budget);
             case Notice.Answered(var text, _) -> text("", text, budget);
             case Notice.Broken(_, var text) ->

@@ -21,6 +21,17 @@ final class ReportLayout {
         return of(Report.of(rows.toList()).offering(refused.commands()), budget);
     }
 
+    /// For a message that is edited later, and so can have no file.
+    static Sheet inOneMessage(Report report, Budget budget) {
+        var sheet = of(report, budget);
+        if (sheet.file().isEmpty()) {
+            return sheet;
+        }
+        var lines = new ArrayList<>(sheet.lines());
+        lines.set(lines.size() - 1, Line.of("").andMarked("Say `diagnose` for the rest."));
+        return new Sheet(lines, sheet.columns(), false, Optional.empty()).offering(report.buttons());
+    }
+
     static Sheet of(Report report, Budget budget) {
         var rows = report.rows();
         var prose = rows.size();

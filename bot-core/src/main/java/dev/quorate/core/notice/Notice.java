@@ -132,6 +132,37 @@ public sealed interface Notice {
         }
     }
 
+    /// A message of the watch. A chat that can edit shows each `id` as one message, and calls people only when it
+    /// posts that.
+    ///
+    /// - `cluster`: empty if it is about the bot
+    /// - `calls`: the accounts to mention in this chat
+    record Incident(String id, String cluster, Stage stage, Report report, List<String> calls) implements Notice {
+
+        public enum Stage {
+            BEGUN,
+            CHANGED,
+            /// Things got worse, and a newer message has taken over.
+            REPLACED,
+            OVER
+        }
+
+        public Incident {
+            calls = List.copyOf(calls);
+        }
+
+        @Override
+        public String text() {
+            return report.text();
+        }
+
+        /// Without any text of hosts or alerts, for a chat that refuses the whole.
+        public Incident headlineOnly() {
+            var rows = List.of(report.rows().getFirst(), Report.Row.text("Say `diagnose` for more."));
+            return new Incident(id, cluster, stage, Report.of(rows), calls);
+        }
+    }
+
     /// The answer to a question.
     record Answered(String text, Audience audience) implements Notice {
         public Answered(String text) {

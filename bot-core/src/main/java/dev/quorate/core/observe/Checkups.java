@@ -53,7 +53,8 @@ public final class Checkups {
     /// Adds a second sample of the members' metrics to a look.
     public ClusterState again(Watched cluster, ClusterState first) throws InterruptedException {
         var exam = first.exam();
-        return first.with(new Examination(exam.hosts(), new EndpointExams(cluster, clock).again(first), exam.runs()));
+        return first.with(new Examination(
+                exam.hosts(), new EndpointExams(cluster, clock).again(first), exam.runs(), exam.past()));
     }
 
     private ClusterState compared(Watched cluster, ClusterState seen, ClusterHealth.Clear health)

@@ -20,12 +20,21 @@ import java.util.Set;
 public record NamedEtcd(EtcdPort etcd, HostNames names) implements EtcdPort {
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
-        return switch (etcd.look(names.dialed(endpoint), deadline)) {
+        return named(endpoint, etcd.look(names.dialed(endpoint), deadline));
+    }
+
+    private static EndpointView named(Url endpoint, EndpointView dialed) {
+        return switch (dialed) {
             case EndpointView.Answered view ->
                 new EndpointView.Answered(endpoint, view.evidence(), view.status(), view.reading());
             case EndpointView.Silent view ->
                 new EndpointView.Silent(endpoint, view.evidence(), view.kind(), view.why());
         };
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return named(endpoint, etcd.glance(names.dialed(endpoint), deadline));
     }
 
     @Override

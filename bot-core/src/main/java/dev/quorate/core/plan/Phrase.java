@@ -36,7 +36,8 @@ public record Phrase(List<Part> parts) {
         RUN,
         COMMAND,
         REASON,
-        VERSION
+        VERSION,
+        TIME
     }
 
     /// Reads `replace member X:MEMBER`; a `?` after the kind makes the slot optional, and `[lost

@@ -23,6 +23,12 @@ public interface EtcdPort {
     /// Never throws because of the endpoint; returns within the deadline.
     EndpointView look(Url endpoint, Duration deadline);
 
+    /// Like `look`, for whoever looks every few seconds. It may keep its connection, and puts nothing into etcd's log
+    /// while no alarm is raised.
+    default EndpointView glance(Url endpoint, Duration deadline) {
+        return look(endpoint, deadline);
+    }
+
     /// Returns the hash of this member's data up to a revision. It changes nothing, but the member applies no entries
     /// meanwhile: a fifth of a second per gigabyte in memory, longer from a slow disk. An etcd 2 member hashes its
     /// current data.

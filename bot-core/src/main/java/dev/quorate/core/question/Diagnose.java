@@ -2,6 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.detect.Expiry;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Code;
@@ -14,6 +15,7 @@ import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Target;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,6 +27,16 @@ import java.util.Set;
 public record Diagnose() implements Question {
     /// More causes than these are only named. The attached file has all of them.
     private static final int EXPLAINED = 3;
+
+    private static final Duration LATELY = Duration.ofMinutes(30);
+    private static final int MOST_EVENTS = 6;
+
+    /// The answer for those findings of a look that are `shown`, with nothing to follow.
+    public static Report of(ClusterState seen, List<Finding> all, List<Finding> shown) {
+        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
+        rows.addAll(explained(shown, seen));
+        return report(rows, seen, all, shown);
+    }
 
     @Override
     public Phrase phrase() {
@@ -57,7 +69,7 @@ public record Diagnose() implements Question {
         }
         host.filter(named -> all.stream().noneMatch(finding -> finding.matters() && finding.isOn(named)))
                 .ifPresent(named -> rows.add(Report.Row.text("I found nothing wrong on " + named + " itself.")));
-        rows.addAll(explained(shown));
+        rows.addAll(explained(shown, seen));
         var measures = isOpen(seen, all);
         if (measures) {
             rows.add(Report.Row.text("I measure disks, network and load for a few more seconds."));
@@ -84,7 +96,7 @@ public record Diagnose() implements Question {
                     .filter(_ -> isOpen(first, before));
         }
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(second, all))));
-        rows.addAll(explained(fresh));
+        rows.addAll(explained(fresh, second));
         return Optional.of(report(rows, second, all, fresh));
     }
 
@@ -107,7 +119,7 @@ public record Diagnose() implements Question {
     }
 
     /// The same cause on several hosts is explained once.
-    private static List<Report.Row> explained(List<Finding> findings) {
+    private static List<Report.Row> explained(List<Finding> findings, ClusterState seen) {
         var rows = new ArrayList<Report.Row>();
         var told = new HashSet<Code>();
         for (var finding : findings) {
@@ -124,6 +136,7 @@ public record Diagnose() implements Question {
                 rows.add(Report.Row.text(finding.summary()));
             }
         }
+        rows.addAll(minutesBefore(seen));
         toCure(findings).ifPresent(first -> {
             rows.add(Report.Row.GAP);
             if (findings.stream().filter(Finding::matters).count() > 1
@@ -133,6 +146,19 @@ public record Diagnose() implements Question {
             }
             rows.addAll(FindingText.cures(first));
         });
+        return rows;
+    }
+
+    /// What the watch has seen change lately.
+    private static List<Report.Row> minutesBefore(ClusterState seen) {
+        var events = seen.exam().past().since(seen.at().minus(LATELY));
+        if (events.isEmpty()) {
+            return List.of();
+        }
+        var rows = new ArrayList<>(List.of(Report.Row.GAP, Report.Row.text("In the last minutes:")));
+        events.stream()
+                .skip(Math.max(0, events.size() - MOST_EVENTS))
+                .forEach(event -> rows.add(Report.Row.columns(Utc.clock(event.at()) + "  " + event.text())));
         return rows;
     }
 

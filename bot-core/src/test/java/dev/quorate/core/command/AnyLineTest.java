@@ -84,6 +84,7 @@ class AnyLineTest {
                         cluster.stream().map(ClusterName::value),
                         member.stream().map(Target::word));
             case ParsedCommand.Deny deny -> Stream.of(deny.plan());
+            case ParsedCommand.Quiet quiet -> quiet.cluster().stream().map(ClusterName::value);
             case ParsedCommand.Withdraw withdraw -> Stream.of(withdraw.plan());
             case ParsedCommand.Recheck(var plan) -> Stream.of(plan);
             case ParsedCommand.Control control ->

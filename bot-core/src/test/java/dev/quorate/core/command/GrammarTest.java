@@ -59,6 +59,7 @@ class GrammarTest {
                         .replace("[RUN]", "7f3a91c2")
                         .replace("[PLAN]", "7f3a91c2")
                         .replace("REASON", "I say so")
+                        .replace("TIME", "2h")
                         .replace("PLAN", "7f3a91c2")
                         .replace("ADDRESS", "10.0.1.9")
                         .replace("X", "10.0.1.2"));
@@ -90,6 +91,7 @@ class GrammarTest {
                         "resume",
                         "retry",
                         "abort",
+                        "quiet",
                         "diagnose",
                         "health",
                         "members",

@@ -81,7 +81,8 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
                 read.policy(),
                 read.chats(),
                 read.witnesses(),
-                read.http());
+                read.http(),
+                read.watch());
     }
 
     private static List<String> next(Setup.Written written, Path config) {

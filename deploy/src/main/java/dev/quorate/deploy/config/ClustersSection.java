@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 /// etcd; `quorate check` takes it.
 final class ClustersSection {
     private static final List<String> KEYS =
-            List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id", "managed-by", "policy");
+            List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id", "managed-by", "policy", "watch");
     private static final String ENDPOINTS = "[\"http://10.0.1.1:2379\"]";
     private static final String SSH = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
 

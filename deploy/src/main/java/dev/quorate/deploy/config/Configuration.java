@@ -1,6 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.Policy;
+import dev.quorate.core.watch.WatchSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,7 +14,8 @@ public record Configuration(
         Policy policy,
         Chats chats,
         Witnesses witnesses,
-        Optional<HttpSettings> http) {
+        Optional<HttpSettings> http,
+        WatchSettings watch) {
     public Configuration {
         clusters = List.copyOf(clusters);
     }

@@ -93,6 +93,12 @@ public final class ConfigurationFile {
         var clusters = mistakes.read(() -> ClustersSection.read(merged.get(), chats));
         var witnesses = mistakes.read(() -> WitnessSection.read(top.find("witness"), chats));
         var http = mistakes.read(() -> top.find("http").map(HttpSection::read));
+        var watch = mistakes.read(() -> WatchSection.read(
+                merged.get(),
+                clusters.get(),
+                policy.get(),
+                people.get(),
+                top.find("http").isPresent()));
         mistakes.refuse();
         var allowAs = chats.get().console().filter(Chats.Console::allowAs).isPresent();
         return new Configuration(
@@ -102,7 +108,8 @@ public final class ConfigurationFile {
                 policy.get(),
                 chats.get(),
                 witnesses.get(),
-                http.get());
+                http.get(),
+                watch.get());
     }
 
     private static String text(Path file) {

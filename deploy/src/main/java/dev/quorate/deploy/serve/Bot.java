@@ -64,16 +64,18 @@ final class Bot {
         this.clock = clock;
         open(store.journal());
         var kept = store.store();
-        engine = open(new Engine(new Parts(
-                configuration.clusters().stream()
-                        .map(cluster -> watched(access, cluster))
-                        .toList(),
-                Runbooks.all(),
-                configuration.policy(),
-                configuration.people(),
-                kept,
-                witness(),
-                clock)));
+        engine = open(new Engine(
+                new Parts(
+                        configuration.clusters().stream()
+                                .map(cluster -> watched(access, cluster))
+                                .toList(),
+                        Runbooks.all(),
+                        configuration.policy(),
+                        configuration.people(),
+                        kept,
+                        witness(),
+                        clock),
+                configuration.watch()));
         consoles = configuration.chats().console().stream()
                 .map(console -> open(new ConsoleWiring(configuration, clock).chat(console, engine::complete)))
                 .toList();
@@ -145,6 +147,7 @@ final class Bot {
                     "Whoever can write my database can speak and vote as anybody: there is no store-key-file. Give all"
                             + " my bots the same one.");
         }
+        engine.watch().start();
         open(new WarmUp(store.folder(), engine)).start();
     }
 

@@ -29,6 +29,11 @@ record LeaderOnlyEtcd(EtcdPort etcd, BooleanSupplier mayAct) implements EtcdPort
     }
 
     @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return etcd.glance(endpoint, deadline);
+    }
+
+    @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
         return etcd.hash(endpoint, revision, deadline);
     }

@@ -22,12 +22,21 @@ import java.util.Set;
 public record RedactedEtcd(EtcdPort etcd, Redaction redaction) implements EtcdPort {
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
-        return switch (etcd.look(endpoint, deadline)) {
+        return hidden(etcd.look(endpoint, deadline));
+    }
+
+    private EndpointView hidden(EndpointView view) {
+        return switch (view) {
             case EndpointView.Silent(var url, var evidence, var kind, var why) ->
                 new EndpointView.Silent(url, evidence, kind, redaction.line(why));
             case EndpointView.Answered(var url, var evidence, var status, var reading) ->
                 new EndpointView.Answered(url, evidence, status, hidden(reading));
         };
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return hidden(etcd.glance(endpoint, deadline));
     }
 
     @Override

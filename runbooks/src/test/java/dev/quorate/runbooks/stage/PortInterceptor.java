@@ -44,6 +44,7 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     private final Map<String, Interference> effects = new ConcurrentHashMap<>();
     private final Map<String, Late> later = new ConcurrentHashMap<>();
     private final AtomicInteger acts = new AtomicInteger();
+    private final AtomicInteger visits = new AtomicInteger();
     /// By how many entries each learner is behind what the cluster says of it.
     public volatile long learnersLag;
 
@@ -76,6 +77,11 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     /// Once, before the act with this number, counted from 1 over all kinds.
     public void beforeAct(int number, Interference effect) {
         effects.put("act " + number, effect);
+    }
+
+    /// How often a host was looked at.
+    public int visits() {
+        return visits.get();
     }
 
     /// How many acts there were so far, over all kinds.
@@ -171,6 +177,7 @@ public final class PortInterceptor implements EtcdPort, HostPort {
 
     @Override
     public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+        visits.incrementAndGet();
         var view = cluster.look(host, focus, deadline);
         return database.map(large -> large.seen(view)).orElse(view);
     }

@@ -32,6 +32,7 @@ record NoticeJson(Instant at, Place place) {
             case Notice.StepChanged step -> List.of(step(step));
             case Notice.HealthSeen health -> List.of(health(health));
             case Notice.Reported(var run, var report, _) -> List.of(FindingsJson.add(report(run, report), report));
+            case Notice.Incident incident -> List.of(incident(incident));
             case Notice.Answered(var text, _) ->
                 List.of(fields("answer", "", "", 0, "", text).node());
             case Notice.Offered(var text, _) -> of(new Notice.Answered(text), first);
@@ -60,6 +61,30 @@ record NoticeJson(Instant at, Place place) {
                         .with("instead", refusal.instead())
                         .node(),
                 refused.findings());
+    }
+
+    /// A terminal cannot edit, so a change is its first line only.
+    private ObjectNode incident(Notice.Incident incident) {
+        var report = incident.report();
+        var begins = incident.stage() == Notice.Incident.Stage.BEGUN;
+        var calling =
+                begins && !incident.calls().isEmpty() ? "\nCalling " + String.join(", ", incident.calls()) + "." : "";
+        var line = fields(
+                        "incident",
+                        "",
+                        "",
+                        0,
+                        incident.stage().name().toLowerCase(Locale.ROOT),
+                        report.text() + calling)
+                .with("incident", incident.id())
+                .with("cluster", incident.cluster())
+                .node();
+        switch (incident.stage()) {
+            case BEGUN, OVER -> {}
+            case CHANGED -> line.put(ChatLine.BRIEF, report.rows().getFirst().text());
+            case REPLACED -> line.put(ChatLine.BRIEF, "");
+        }
+        return FindingsJson.add(line, report);
     }
 
     private ObjectNode vote(Notice.VoteCast vote) {

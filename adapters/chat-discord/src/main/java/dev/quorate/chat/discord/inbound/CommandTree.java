@@ -132,7 +132,7 @@ final class CommandTree {
     private static boolean isCompleted(Phrase.Kind kind) {
         return switch (kind) {
             case NAME, REASON -> false;
-            case MEMBER, MEMBERS, SNAPSHOT, ADDRESS, CLUSTER, PLAN, RUN, COMMAND, VERSION -> true;
+            case MEMBER, MEMBERS, SNAPSHOT, ADDRESS, CLUSTER, PLAN, RUN, COMMAND, VERSION, TIME -> true;
         };
     }
 }

@@ -1,0 +1,99 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.observe.Watched;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Finds the cluster that an alert is about. Addresses in labels are only compared with the configured ones.
+final class AlertOwners {
+
+    /// The first is ours, for rules that name the cluster. Pigsty writes `cls`.
+    private static final List<String> NAMING_CLUSTERS =
+            List.of("quorate_cluster", "etcd_cluster", "cls", "cluster", "job");
+    private static final List<String> NAMING_HOSTS = List.of("instance", "ip", "node");
+
+    private final Map<String, ClusterName> byName = new HashMap<>();
+    private final List<Watched> clusters;
+
+    AlertOwners(List<Watched> clusters) {
+        this.clusters = List.copyOf(clusters);
+        clusters.stream().map(cluster -> cluster.inventory().name()).forEach(name -> {
+            byName.putIfAbsent(name.value().toLowerCase(Locale.ROOT), name);
+            byName.put(name.value(), name);
+        });
+    }
+
+    /// Returns a function for the alerts of one delivery.
+    Function<Alert, Optional<ClusterName>> finder(Optional<ClusterName> given) {
+        if (given.isPresent()) {
+            return _ -> named(given.get().value());
+        }
+        var byHost = new HashMap<String, Set<ClusterName>>();
+        clusters.forEach(cluster -> hosts(cluster)
+                .forEach(host -> byHost.computeIfAbsent(host, _ -> new HashSet<>())
+                        .add(cluster.inventory().name())));
+        return alert -> labels(alert, NAMING_CLUSTERS.subList(0, 1))
+                .findFirst()
+                .map(this::named)
+                .orElseGet(() -> labels(alert, NAMING_HOSTS)
+                        .map(label -> byHost.getOrDefault(withoutPort(label), Set.of()))
+                        .filter(owners -> owners.size() == 1)
+                        .map(owners -> owners.iterator().next())
+                        .findFirst()
+                        .or(() -> labels(alert, NAMING_CLUSTERS)
+                                .flatMap(label -> named(label).stream())
+                                .findFirst())
+                        .or(() -> theOnlyOne(alert)));
+    }
+
+    /// Returns the cluster's host that the alert names, or an empty text.
+    static String host(Alert alert, Watched cluster) {
+        var hosts = hosts(cluster).toList();
+        return labels(alert, NAMING_HOSTS)
+                .map(AlertOwners::withoutPort)
+                .filter(hosts::contains)
+                .findFirst()
+                .orElse("");
+    }
+
+    /// etcd's own rules name neither cluster nor member. An alert that names another one is not ours.
+    private Optional<ClusterName> theOnlyOne(Alert alert) {
+        var namesOthers = labels(alert, NAMING_HOSTS).findAny().isPresent();
+        return clusters.size() == 1
+                        && !namesOthers
+                        && alert.name().toLowerCase(Locale.ROOT).contains("etcd")
+                ? Optional.of(clusters.getFirst().inventory().name())
+                : Optional.empty();
+    }
+
+    private Optional<ClusterName> named(String name) {
+        return Optional.ofNullable(byName.get(name))
+                .or(() -> Optional.ofNullable(byName.get(name.toLowerCase(Locale.ROOT))));
+    }
+
+    private static Stream<String> hosts(Watched cluster) {
+        return Stream.concat(cluster.inventory().hosts().stream(), cluster.names().configured().hosts().stream())
+                .map(host -> host.value().toLowerCase(Locale.ROOT));
+    }
+
+    private static Stream<String> labels(Alert alert, List<String> names) {
+        return names.stream().flatMap(name -> Stream.ofNullable(alert.labels().get(name)));
+    }
+
+    private static String withoutPort(String instance) {
+        var host =
+                instance.toLowerCase(Locale.ROOT).replaceFirst("^https?://", "").replaceFirst("/.*", "");
+        if (host.startsWith("[")) {
+            return host.replaceFirst("^\\[([^\\]]*)\\].*", "$1");
+        }
+        return host.indexOf(':') == host.lastIndexOf(':') ? host.replaceFirst(":\\d+$", "") : host;
+    }
+}

@@ -1,0 +1,146 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Figures;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.question.StateLine;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Knows what the common alerts on etcd claim, and holds that against what the watch sees.
+final class AlertText {
+
+    static final String SOURCE = "Prometheus";
+
+    private static final Topic OTHER = new Topic("other-alerts");
+    private static final Pattern OF_MEMBERS = Pattern.compile("down|insufficient|noleader|quorum|unreachable|absent");
+    private static final Pattern OF_SPACE = Pattern.compile("quota|space|growth|fragment|dbsize|databasesize");
+    private static final Pattern OF_LOAD = Pattern.compile("fsync|commit|slow|leaderchange|failed|latency|duration");
+    private static final int QUOTED = 5;
+
+    private AlertText() {}
+
+    static Topic topic(String alertName) {
+        var name = alertName.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+        if (OF_SPACE.matcher(name).find()) {
+            return Topic.SPACE;
+        }
+        if (name.contains("cert")) {
+            return Topic.CERTIFICATES;
+        }
+        if (OF_LOAD.matcher(name).find()) {
+            return Topic.LOAD;
+        }
+        return OF_MEMBERS.matcher(name).find() ? Topic.MEMBERS : OTHER;
+    }
+
+    /// Adds the alerts to a report that bears them out, above its causes.
+    static Report beside(Report report, List<Firing> alerts) {
+        if (alerts.isEmpty()) {
+            return report;
+        }
+        var rows = new ArrayList<>(report.rows());
+        rows.add(1, Report.Row.text(SOURCE + " reports it too: " + names(alerts) + "."));
+        return Report.of(rows).about(report.findings()).offering(report.buttons());
+    }
+
+    /// For alerts of one topic in which the watch finds nothing.
+    static Report alone(Topic topic, List<Firing> alerts, Sight sight) {
+        var seen = sight.seen();
+        var rows = new ArrayList<Report.Row>();
+        rows.add(Report.Row.headline(StateLine.of(seen, sight.findings())));
+        rows.add(Report.Row.text(claim(topic, alerts) + " " + check(topic, seen)));
+        alerts.stream()
+                .limit(QUOTED)
+                .map(alert -> Stream.of(alert.name(), alert.host(), alert.summary())
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining("  ")))
+                .distinct()
+                .forEach(line -> rows.add(Report.Row.quote(line)));
+        if (topic.equals(Topic.MEMBERS)) {
+            rows.add(Report.Row.text("Restart nothing. Prometheus' page /targets shows the error of each scrape."));
+            return Report.of(rows);
+        }
+        var next = topic.equals(Topic.SPACE) ? "space" : "diagnose";
+        rows.add(Report.Row.text("For a closer look, ask me:"));
+        rows.add(Report.Row.command(next));
+        return Report.of(rows).offering(List.of(next));
+    }
+
+    static String names(List<Firing> alerts) {
+        return alerts.stream()
+                .map(alert -> "`" + Figures.foreign(alert.name()) + "`")
+                .distinct()
+                .sorted()
+                .limit(QUOTED)
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String claim(Topic topic, List<Firing> alerts) {
+        if (!topic.equals(Topic.MEMBERS)) {
+            return SOURCE + " reports " + names(alerts) + ".";
+        }
+        if (alerts.stream().allMatch(AlertText::isAboutTheLeader)) {
+            return SOURCE + " says that there is no leader.";
+        }
+        var hosts = alerts.stream()
+                .map(Firing::host)
+                .filter(host -> !host.isEmpty())
+                .distinct()
+                .toList();
+        return SOURCE + " says "
+                + switch (hosts.size()) {
+                    case 0 -> "that members are down.";
+                    case 1 -> hosts.getFirst() + " is down.";
+                    default -> hosts.size() + " members are down.";
+                };
+    }
+
+    private static boolean isAboutTheLeader(Firing alert) {
+        return alert.name().toLowerCase(Locale.ROOT).contains("leader");
+    }
+
+    private static String check(Topic topic, ClusterState seen) {
+        if (topic.equals(Topic.MEMBERS) && seen.health() instanceof ClusterHealth.Clear clear) {
+            var count = clear.members().size();
+            return (count == 1 ? "The only member answers me" : "All " + count + " answer me and have a leader")
+                    + ", so its scrape fails, or has old targets.";
+        }
+        if (topic.equals(Topic.SPACE)) {
+            return size(seen);
+        }
+        if (topic.equals(Topic.LOAD)) {
+            return "All members answer me, the slowest in "
+                    + Figures.time(seen.answered().stream()
+                            .map(view -> view.evidence().took())
+                            .max(Duration::compareTo)
+                            .orElse(Duration.ZERO))
+                    + ". I see no cause now, but it looks back further and has tighter limits.";
+        }
+        return topic.equals(Topic.CERTIFICATES)
+                ? "I see no certificate on the client ports that expires soon. It may mean another one."
+                : "I cannot check that. All members answer me.";
+    }
+
+    private static String size(ClusterState seen) {
+        return seen.answered().stream()
+                .max(Comparator.comparingLong(view -> view.status().dbBytes()))
+                .map(view -> "The largest database has "
+                        + Figures.bytes(view.status().dbBytes())
+                        + seen.exam()
+                                .of(view.endpoint())
+                                .flatMap(Vitals::quota)
+                                .map(quota -> " of its quota of " + Figures.bytes(quota))
+                                .orElse("")
+                        + ", and " + Figures.bytes(view.status().dbInUseBytes()) + " are in use. No alarm is raised.")
+                .orElse("");
+    }
+}

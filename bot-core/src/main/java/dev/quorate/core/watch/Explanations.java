@@ -1,0 +1,110 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.observe.Checkups;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.question.Diagnose;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+
+/// Finds the cause of one cluster's trouble. This is the only part of the watch that logs in on hosts.
+final class Explanations {
+
+    private final Watched cluster;
+    private final Surroundings around;
+    private final History history;
+    /// Shared by all clusters, so that one dead rack does not open a thousand logins.
+    private final Semaphore turns;
+
+    private volatile Optional<Sight> examined = Optional.empty();
+
+    Explanations(Watched cluster, Surroundings around, History history, Semaphore turns) {
+        this.cluster = ReadOnly.closely(cluster);
+        this.around = around;
+        this.history = history;
+        this.turns = turns;
+    }
+
+    /// Returns the findings with their causes on the hosts, for as long as the same members are down.
+    List<Finding> findings(Sight sight) {
+        return examined.filter(closer -> !Sight.isWhole(sight.seen())
+                        && sight.seen().exam().underWay().isEmpty()
+                        && closer.signs().equals(sight.signs()))
+                .orElse(sight)
+                .findings();
+    }
+
+    /// Empty if the closer look finds all members up, or has to wait for its turn.
+    Optional<Report> of(Topic topic, Sight sight) throws InterruptedException {
+        if (sight.hasRunningPlan()) {
+            return Optional.of(beingRepaired(sight));
+        }
+        if (!turns.tryAcquire()) {
+            return Optional.empty();
+        }
+        ClusterState seen;
+        try {
+            seen = closerLook(sight);
+        } finally {
+            turns.release();
+        }
+        var all = Findings.in(seen);
+        if (topic.equals(Topic.MEMBERS)) {
+            examined = Optional.of(new Sight(sight.seen(), all, sight.signs()));
+            var isOver = Sight.isWhole(seen) && seen.exam().underWay().isEmpty();
+            return isOver ? Optional.empty() : Optional.of(Diagnose.of(seen, all, all));
+        }
+        var shown = about(topic, all);
+        var found = shown.isEmpty() ? about(topic, sight.findings()) : shown;
+        return Optional.of(Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
+                .about(found));
+    }
+
+    private ClusterState closerLook(Sight sight) throws InterruptedException {
+        var look = new Checkups(around.remembering(), around.clock())
+                .at(cluster, Set.of(Detail.ALL_STORED_DATA, Detail.VITALS));
+        var vitals = new HashMap<>(look.exam().endpoints());
+        vitals.replaceAll((endpoint, read) -> sight.seen()
+                .exam()
+                .of(endpoint)
+                .map(known -> together(known, read))
+                .orElse(read));
+        return look.with(
+                new Examination(look.exam().hosts(), vitals, around.runs().apply(look.name()), history.past()));
+    }
+
+    /// Takes the older of the watch's samples, since the newer one may be seconds old. The closer look does not wait
+    /// for the metrics of a member that is late.
+    private static Vitals together(Vitals known, Vitals read) {
+        if (known.samples().isEmpty()) {
+            return read;
+        }
+        var samples = read.latest()
+                .map(newest -> List.of(known.samples().getFirst(), newest))
+                .orElse(known.samples());
+        return read.sampledAgain(samples, read.peerPort());
+    }
+
+    private static List<Finding> about(Topic topic, List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> Troubles.counts(finding) && Topic.of(finding).equals(topic))
+                .toList();
+    }
+
+    private static Report beingRepaired(Sight sight) {
+        var run = sight.seen().exam().underWay().orElseThrow();
+        return Report.of(List.of(
+                Report.Row.headline(
+                        "Plan " + run.plan() + " is running on " + sight.seen().name() + "."),
+                Report.Row.text(run.title() + ". Its card shows how far it is.")));
+    }
+}

@@ -1,0 +1,44 @@
+package dev.quorate.core.watch;
+
+import java.time.Instant;
+import java.util.List;
+
+/// An alert that has begun and not ended, reduced to what is shown.
+///
+/// - `host`: the configured host that it names; else empty
+/// - `heard`: when it was last sent
+/// - `confirmed`: the watch has seen trouble of its kind. An alert outlasts its cause by minutes, and must not be
+///   called false then.
+record Firing(
+        String fingerprint,
+        String name,
+        String host,
+        String summary,
+        Instant startsAt,
+        Instant heard,
+        boolean confirmed) {
+
+    Topic topic() {
+        return AlertText.topic(name);
+    }
+
+    Firing asConfirmed() {
+        return new Firing(fingerprint, name, host, summary, startsAt, heard, true);
+    }
+
+    List<String> row() {
+        return List.of(
+                fingerprint, name, host, summary, startsAt.toString(), heard.toString(), String.valueOf(confirmed));
+    }
+
+    static Firing of(List<String> row) {
+        return new Firing(
+                row.get(0),
+                row.get(1),
+                row.get(2),
+                row.get(3),
+                Instant.parse(row.get(4)),
+                Instant.parse(row.get(5)),
+                Boolean.parseBoolean(row.get(6)));
+    }
+}

@@ -1,0 +1,170 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.observe.DetailedLook;
+import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Detail;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+
+/// Takes the cheap looks at one cluster. Metrics, certificates and findings are renewed only from time to time, and
+/// whenever something has changed.
+final class Glances {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+    /// etcd logs each handshake that only reads its certificate as a rejected connection.
+    private static final Duration BETWEEN_HANDSHAKES = Duration.ofHours(1);
+
+    private static final Duration AFTER_A_CHANGE = Duration.ofMinutes(1);
+
+    private final Watched cluster;
+    private final Watched briefly;
+    private final Surroundings around;
+    private final History history;
+    private final Duration betweenSamples;
+
+    private Optional<Sight> last = Optional.empty();
+    private Duration sampleDue;
+    private Optional<Duration> shaken = Optional.empty();
+
+    /// The first sample waits for `firstSample`, so that those of many clusters do not come at once.
+    Glances(Watched cluster, Surroundings around, History history, Duration betweenSamples, Duration firstSample) {
+        this.cluster = ReadOnly.closely(cluster);
+        briefly = ReadOnly.briefly(cluster);
+        this.around = around;
+        this.history = history;
+        this.betweenSamples = betweenSamples;
+        sampleDue = around.clock().elapsed().plus(firstSample);
+    }
+
+    /// With `fresh`, the metrics are read even if they are not due.
+    Sight next(boolean fresh) throws InterruptedException {
+        var runs = around.runs().apply(cluster.inventory().name());
+        var glance = new Observer(briefly, around.clock()).lookAtEndpoints();
+        var signs = signs(glance, runs);
+        var now = around.clock().elapsed();
+        var changed = last.filter(before -> !before.signs().equals(signs) || wentBack(before.seen(), glance))
+                .isPresent();
+        var samples = fresh || changed || now.compareTo(sampleDue) >= 0;
+        var sight = samples || last.isEmpty()
+                ? renewed(glance, runs, signs, samples ? vitals(glance, changed) : Map.of())
+                : continued(glance, last.get());
+        if (now.compareTo(sampleDue) >= 0) {
+            sampleDue = now.plus(betweenSamples);
+        }
+        last = Optional.of(sight);
+        return sight;
+    }
+
+    private Sight renewed(ClusterState glance, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals) {
+        var read = new ClusterState(
+                        glance.name(),
+                        glance.at(),
+                        glance.endpoints(),
+                        List.of(),
+                        cluster.etcd().snapshots())
+                .with(new Examination(Map.of(), vitals, runs));
+        history.note(read, true);
+        var seen = around.remembering().apply(read);
+        return new Sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs);
+    }
+
+    private Sight continued(ClusterState glance, Sight before) {
+        var known = before.seen();
+        var seen = new ClusterState(known.name(), glance.at(), glance.endpoints(), List.of(), known.snapshots())
+                .with(known.before())
+                .with(known.lineage())
+                .with(known.exam());
+        history.note(seen, false);
+        return new Sight(seen, before.findings(), before.signs());
+    }
+
+    /// A member that defragments serves its metrics and nothing else, so one that is late is asked too.
+    private Map<Url, Vitals> vitals(ClusterState glance, boolean changed) throws InterruptedException {
+        if (glance.answered().isEmpty() && glance.endpoints().size() > 1) {
+            return Map.of();
+        }
+        var ports = certificates(glance, changed);
+        var read = new ConcurrentHashMap<Url, Vitals>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.invokeAll(glance.endpoints().stream()
+                    .filter(Glances::mayHaveMetrics)
+                    .map(view -> Executors.callable(() -> {
+                        read.put(view.endpoint(), vitals(view.endpoint(), ports));
+                    }))
+                    .toList());
+        }
+        return read;
+    }
+
+    private static boolean mayHaveMetrics(EndpointView view) {
+        return switch (view) {
+            case EndpointView.Answered answered -> answered.status().version().generation() != Generation.V2;
+            case EndpointView.Silent silent -> silent.kind() == EndpointView.Silence.TIMEOUT;
+        };
+    }
+
+    /// A change may be a restart with new certificates.
+    private Examination certificates(ClusterState glance, boolean changed) throws InterruptedException {
+        var now = around.clock().elapsed();
+        var due = shaken.map(then -> now.minus(then).compareTo(changed ? AFTER_A_CHANGE : BETWEEN_HANDSHAKES) >= 0)
+                .orElse(true);
+        if (!due
+                || glance.endpoints().stream()
+                        .noneMatch(view -> view.endpoint().scheme().equals("https"))) {
+            return Examination.NONE;
+        }
+        shaken = Optional.of(now);
+        return new DetailedLook(cluster, around.clock())
+                .with(Set.of(Detail.CERTIFICATES), glance)
+                .exam();
+    }
+
+    private Vitals vitals(Url endpoint, Examination ports) {
+        var read = ports.of(endpoint)
+                .filter(examined -> examined.latest().isPresent())
+                .orElseGet(() -> cluster.etcd().vitals(endpoint, Set.of(Vitals.Part.METRICS), DEADLINE));
+        return last.flatMap(before -> before.seen().exam().of(endpoint))
+                .map(read::following)
+                .orElse(read);
+    }
+
+    private static boolean wentBack(ClusterState before, ClusterState now) {
+        return before.health() instanceof ClusterHealth.Clear then
+                && now.health() instanceof ClusterHealth.Clear later
+                && later.revision() < then.revision();
+    }
+
+    private static String signs(ClusterState seen, List<OpenRun> runs) {
+        var signs = new StringJoiner(" ");
+        for (var view : seen.endpoints()) {
+            switch (view) {
+                case EndpointView.Silent silent -> signs.add(silent.kind().name());
+                case EndpointView.Answered(_, _, var status, var reading) -> {
+                    signs.add(status.clusterId() + "/" + status.memberId() + "/" + status.version() + "/"
+                            + status.leader() + "/" + status.term());
+                    if (reading instanceof EndpointView.Current(_, var members, var alarms)) {
+                        signs.add(members.hashCode() + "/" + alarms);
+                    }
+                }
+            }
+        }
+        runs.stream().filter(OpenRun::isUnderWay).forEach(run -> signs.add(run.plan() + "/" + run.state()));
+        return signs.toString();
+    }
+}

@@ -1,0 +1,194 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Figures;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// The short past of one cluster. It is kept in memory only, and its size is fixed.
+final class History {
+
+    private static final Duration BETWEEN_POINTS = Duration.ofSeconds(30);
+    private static final int POINTS = 120;
+    private static final int SIZES = 48;
+    private static final Duration SIZES_KEPT = Duration.ofDays(3);
+    private static final int EVENTS = 30;
+    /// Ten times what etcd recommends. A busy disk that merely misses the recommendation is no news.
+    private static final int SLOW_FSYNC_MILLIS = 100;
+    private static final int ENOUGH_SYNCS = 5;
+
+    /// Tells which endpoint is dialed, because the name that a look has for it may change.
+    private final UnaryOperator<Url> dialed;
+
+    private final Map<Url, Track> tracks = new HashMap<>();
+    private final List<Past.Event> events = new ArrayList<>();
+    private Optional<String> leader = Optional.empty();
+    private List<Alarm.Kind> alarms = List.of();
+    private boolean lostQuorum;
+
+    History(UnaryOperator<Url> dialed) {
+        this.dialed = dialed;
+    }
+
+    private static final class Track {
+        private final List<Past.Point> recent = new ArrayList<>();
+        private final List<Past.Point> sizes = new ArrayList<>();
+        private Address host;
+        private long secondsBetweenSizes = 60;
+        private int fsyncMillis = Past.Point.NOT_READ;
+        private boolean slow;
+        private Optional<Instant> started = Optional.empty();
+
+        Track(Address host) {
+            this.host = host;
+        }
+    }
+
+    synchronized Past past() {
+        var members = new HashMap<Address, Past.Course>();
+        tracks.values().forEach(track -> members.put(track.host, new Past.Course(track.recent, track.sizes)));
+        return new Past(members, events);
+    }
+
+    /// `sampled`: the look's metrics are new.
+    synchronized void note(ClusterState seen, boolean sampled) {
+        var asked = seen.endpoints().stream()
+                .map(view -> dialed.apply(view.endpoint()))
+                .toList();
+        tracks.keySet().retainAll(asked);
+        for (var view : seen.endpoints()) {
+            var host = view.endpoint().address();
+            var track = tracks.computeIfAbsent(dialed.apply(view.endpoint()), _ -> new Track(host));
+            track.host = host;
+            if (sampled) {
+                seen.exam().of(view.endpoint()).ifPresent(vitals -> measured(track, vitals, seen.at()));
+            }
+            note(track, point(view, track, seen.at()));
+        }
+        if (sampled) {
+            ofTheCluster(seen);
+        }
+    }
+
+    private static Past.Point point(EndpointView view, Track track, Instant at) {
+        var none = Past.Point.NOT_READ;
+        return view instanceof EndpointView.Answered(_, var evidence, var status, _)
+                ? new Past.Point(
+                        at.getEpochSecond(),
+                        true,
+                        status.leader().equals(status.memberId()),
+                        (int) evidence.took().toMillis(),
+                        track.fsyncMillis,
+                        status.dbBytes(),
+                        status.dbInUseBytes() == 0 ? none : status.dbInUseBytes())
+                : new Past.Point(at.getEpochSecond(), false, false, none, none, none, none);
+    }
+
+    private void note(Track track, Past.Point point) {
+        var before = track.recent.isEmpty() ? point : track.recent.getLast();
+        if (before.up() != point.up()) {
+            add(point.at(), track.host + (point.up() ? " answered again." : " stopped answering."));
+        }
+        if (track.recent.isEmpty()
+                || before.up() != point.up()
+                || before.leader() != point.leader()
+                || Math.abs(point.second() - before.second()) >= BETWEEN_POINTS.toSeconds()) {
+            keep(track.recent, point, POINTS);
+            if (point.up()) {
+                size(track, point);
+            }
+        }
+    }
+
+    /// When the list is full, every other point goes, and new ones come half as often.
+    private static void size(Track track, Past.Point point) {
+        var sizes = track.sizes;
+        if (!sizes.isEmpty() && point.second() - sizes.getLast().second() < track.secondsBetweenSizes) {
+            return;
+        }
+        if (sizes.size() == SIZES && track.secondsBetweenSizes * 2 * SIZES <= SIZES_KEPT.toSeconds()) {
+            for (var index = SIZES - 1; index > 0; index -= 2) {
+                sizes.remove(index);
+            }
+            track.secondsBetweenSizes *= 2;
+        }
+        keep(sizes, point, SIZES);
+    }
+
+    private void measured(Track track, Vitals vitals, Instant at) {
+        var started = vitals.latest().flatMap(Metrics::started);
+        if (started.isPresent()) {
+            if (track.started.isPresent() && !track.started.equals(started)) {
+                add(at, "etcd on " + track.host + " was started anew.");
+            }
+            track.started = started;
+        }
+        var syncs = vitals.gained().map(gain -> gain.timesOf(Metric.WAL_FSYNC)).filter(times -> times.count() > 0);
+        track.fsyncMillis =
+                syncs.map(times -> (int) times.nearlyAllWithin().toMillis()).orElse(Past.Point.NOT_READ);
+        if (syncs.isEmpty()) {
+            return;
+        }
+        var slow = track.fsyncMillis > (track.slow ? SLOW_FSYNC_MILLIS / 2 : SLOW_FSYNC_MILLIS);
+        if (slow != track.slow && (slow || syncs.get().count() >= ENOUGH_SYNCS)) {
+            track.slow = slow;
+            add(
+                    at,
+                    "fsync on " + track.host + (slow ? " rose to " : " fell to ")
+                            + Figures.time(Duration.ofMillis(track.fsyncMillis)) + ".");
+        }
+    }
+
+    private void ofTheCluster(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            if (!lostQuorum && leader.isPresent() && !seen.answered().isEmpty()) {
+                add(seen.at(), "No member could read through a quorum.");
+                lostQuorum = true;
+            }
+            return;
+        }
+        if (lostQuorum) {
+            add(seen.at(), "The quorum was back.");
+            lostQuorum = false;
+        }
+        var now = clear.member(clear.leader()).map(Member::where);
+        if (now.isPresent()) {
+            if (leader.isPresent() && !leader.equals(now)) {
+                add(seen.at(), "The leader changed from " + leader.get() + " to " + now.get() + ".");
+            }
+            leader = now;
+        }
+        var raised = clear.alarms().stream().map(Alarm::kind).distinct().toList();
+        raised.stream()
+                .filter(kind -> !alarms.contains(kind))
+                .forEach(kind -> add(seen.at(), "The alarm " + kind + " was up."));
+        alarms = raised;
+    }
+
+    private void add(Instant at, String text) {
+        keep(events, new Past.Event(at, text), EVENTS);
+    }
+
+    private static <T> void keep(List<T> list, T newest, int most) {
+        list.add(newest);
+        if (list.size() > most) {
+            list.removeFirst();
+        }
+    }
+}

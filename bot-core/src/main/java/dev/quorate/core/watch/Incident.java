@@ -1,0 +1,82 @@
+package dev.quorate.core.watch;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// One message in the rooms, as the store remembers it.
+///
+/// - `began`: when the trouble was first seen; `returned`: when it began the last time, of `times`
+/// - `ended`: empty while it lasts
+/// - `marks`: all that people know of from this message
+/// - `what`: its first cause, for when it is over
+/// - `shown`: stands for the text that the rooms have; empty until they have one
+record Incident(
+        Topic topic,
+        String id,
+        Instant began,
+        Instant returned,
+        int times,
+        Optional<Instant> ended,
+        Set<String> marks,
+        String what,
+        String shown) {
+
+    private static final int FIXED_FIELDS = 8;
+
+    Incident {
+        marks = Set.copyOf(marks);
+    }
+
+    static Incident of(Topic topic, String id, Instant began, Set<String> marks, String what) {
+        return new Incident(topic, id, began, began, 1, Optional.empty(), marks, what, "");
+    }
+
+    boolean isOpen() {
+        return ended.isEmpty();
+    }
+
+    boolean knows(String mark) {
+        return marks.contains(mark) || mark.equals(Trouble.ONLY_ALERTS);
+    }
+
+    Incident back(Instant at) {
+        return new Incident(topic, id, began, at, times + 1, Optional.empty(), marks, what, shown);
+    }
+
+    Incident over(Instant at) {
+        return new Incident(topic, id, began, returned, times, Optional.of(at), marks, what, shown);
+    }
+
+    Incident showing(String text) {
+        return new Incident(topic, id, began, returned, times, ended, marks, what, text);
+    }
+
+    List<String> row() {
+        var fixed = Stream.of(
+                topic.name(),
+                id,
+                began.toString(),
+                returned.toString(),
+                String.valueOf(times),
+                ended.map(Instant::toString).orElse(""),
+                what,
+                shown);
+        return Stream.concat(fixed, marks.stream().sorted()).toList();
+    }
+
+    static Incident of(List<String> row) {
+        return new Incident(
+                new Topic(row.get(0)),
+                row.get(1),
+                Instant.parse(row.get(2)),
+                Instant.parse(row.get(3)),
+                Integer.parseInt(row.get(4)),
+                Optional.of(row.get(5)).filter(text -> !text.isEmpty()).map(Instant::parse),
+                Set.copyOf(row.subList(FIXED_FIELDS, row.size())),
+                row.get(6),
+                row.get(7));
+    }
+}

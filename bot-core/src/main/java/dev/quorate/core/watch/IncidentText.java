@@ -1,0 +1,77 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Report;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The words of the watch's messages.
+final class IncidentText {
+
+    private IncidentText() {}
+
+    /// The report ends with the thing to do, so the time goes below its first line.
+    static Report open(Incident incident, Report report) {
+        var rows = new ArrayList<>(report.rows());
+        rows.add(
+                1,
+                Report.Row.text(
+                        incident.times() == 1
+                                ? "I noticed it at " + Utc.clock(incident.began()) + "."
+                                : "It comes and goes: " + incident.times() + " times since "
+                                        + Utc.clock(incident.began()) + ", now since " + Utc.clock(incident.returned())
+                                        + "."));
+        return Report.of(rows)
+                .about(report.findings())
+                .offering(report.buttons())
+                .judging(false);
+    }
+
+    static Report over(Incident incident, String state) {
+        var ended = incident.ended().orElseThrow();
+        var span = Utc.clock(incident.began()) + " to " + Utc.clock(ended);
+        return Report.of(List.of(
+                        Report.Row.headline("Over. " + state),
+                        Report.Row.text(
+                                "From " + span + (incident.times() > 1 ? ", " + incident.times() + " times" : "") + ": "
+                                        + incident.what())))
+                .judging(true);
+    }
+
+    static Report replaced(Incident incident) {
+        return Report.of(List.of(
+                Report.Row.headline("My newer message below takes the place of this one."),
+                Report.Row.text("From " + Utc.clock(incident.began()) + ": " + incident.what())));
+    }
+
+    /// The first sentence below the headline.
+    static String what(Report report) {
+        return report.findings().stream()
+                .filter(Troubles::counts)
+                .map(Finding::summary)
+                .findFirst()
+                .orElseGet(() -> report.rows().stream()
+                        .filter(row ->
+                                row.style() == Report.Style.TEXT && !row.text().isEmpty())
+                        .findFirst()
+                        .orElse(report.rows().getFirst())
+                        .text());
+    }
+
+    /// Equal for two reports that differ only in their evidence and figures, which is worth no edit.
+    static String gist(Incident incident, Report report) {
+        var causes = report.findings().stream()
+                .filter(Finding::matters)
+                .map(finding -> finding.code().id() + "/" + finding.subject().word())
+                .sorted()
+                .toList();
+        var own = report.rows().stream()
+                .filter(row ->
+                        row.style() == Report.Style.HEADLINE || row.text().startsWith(AlertText.SOURCE))
+                .map(Report.Row::text)
+                .toList();
+        return Fingerprint.sha256(incident.times() + " " + causes + own + report.buttons());
+    }
+}

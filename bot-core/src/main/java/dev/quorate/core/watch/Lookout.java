@@ -1,0 +1,191 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.question.StateLine;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Watches one cluster. One thread calls `round`; any may ask for the view or bring alerts.
+final class Lookout implements Incidents.Explainer {
+
+    private final Watched cluster;
+    private final Watch.Common common;
+    private final History history;
+    private final Glances glances;
+    private final Explanations explanations;
+    private final FiringAlerts alerts;
+    private final Messages messages;
+    private final Incidents incidents;
+    private final AtomicBoolean hasNewAlert = new AtomicBoolean();
+
+    private volatile Optional<Sight> sight = Optional.empty();
+    private volatile Optional<Instant> quietUntil = Optional.empty();
+    /// Of the round under way: the alerts that it checks, and the topics in which it has found something.
+    private List<Firing> checked = List.of();
+
+    private Set<Topic> found = Set.of();
+
+    Lookout(Watched cluster, Watch.Common common, Duration firstSample) {
+        this.cluster = cluster;
+        this.common = common;
+        var around = common.around();
+        var inventory = cluster.inventory();
+        history = new History(cluster.names()::dialed);
+        glances = new Glances(cluster, around, history, common.betweenSamples(), firstSample);
+        explanations = new Explanations(cluster, around, history, common.examinations());
+        alerts = new FiringAlerts(name(), around);
+        messages = new Messages(
+                name().value(),
+                name().value(),
+                inventory.rooms(),
+                common.settings().onCall().getOrDefault(name(), Set.of()),
+                around);
+        incidents = new Incidents(messages, this, common.settings().every());
+    }
+
+    ClusterName name() {
+        return cluster.inventory().name();
+    }
+
+    /// Returns whether the next round should come at once.
+    boolean take(List<Alert> sent) {
+        var anyNew = alerts.take(sent, alert -> AlertOwners.host(alert, cluster));
+        if (anyNew) {
+            hasNewAlert.set(true);
+        }
+        return anyNew;
+    }
+
+    /// Returns how soon after the beginning of this round the next one is due.
+    Duration round() throws InterruptedException {
+        var clock = common.around().clock();
+        var elapsed = clock.elapsed();
+        var fresh = hasNewAlert.getAndSet(false);
+        // Read before the look, so that no alert is judged by a look that is older than it.
+        var firing = alerts.now();
+        var now = glances.next(fresh);
+        sight = Optional.of(now);
+        quietUntil = common.quiets().until(name());
+
+        var judge = new Troubles(now, common.settings().every(), common.isCrowded());
+        var troubles = judge.all();
+        found = Set.copyOf(troubles.keySet());
+        if (isCutOffWithOthers(troubles)) {
+            troubles.replaceAll((_, trouble) -> trouble.excused());
+        }
+        addAlerts(troubles, firing, judge);
+        Predicate<Topic> muted = topic -> quietUntil.isPresent()
+                || !(common.settings().speaksOf(name()) || !alertsOn(topic).isEmpty());
+        return incidents.see(new Incidents.Look(
+                troubles, judge::judges, muted, elapsed, now.seen().at()));
+    }
+
+    /// A cluster whose silence people know of already says nothing about the bot's network.
+    private boolean isCutOffWithOthers(Map<Topic, Trouble> troubles) {
+        var isSilent = Optional.ofNullable(troubles.get(Topic.MEMBERS))
+                .filter(trouble -> trouble.marks().containsKey(Troubles.SILENCE))
+                .isPresent();
+        var isKnown = messages.of(Topic.MEMBERS)
+                .filter(told -> told.isOpen() && told.knows(Troubles.SILENCE))
+                .isPresent();
+        var counts = isSilent
+                && !isKnown
+                && quietUntil.isEmpty()
+                && common.settings().speaksOf(name());
+        return common.network().note(name(), counts);
+    }
+
+    private void addAlerts(Map<Topic, Trouble> troubles, List<Firing> firing, Troubles judge) {
+        Predicate<Firing> borneOut = alert -> isAboutTheLastIncident(alert, alert.topic())
+                // A member that is down sets off the alerts on failed requests and leader changes too.
+                || (alert.topic().equals(Topic.LOAD) && isAboutTheLastIncident(alert, Topic.MEMBERS))
+                || (sight.orElseThrow().hasRunningPlan() && alert.topic().equals(Topic.MEMBERS));
+        alerts.confirm(borneOut);
+        checked = firing.stream()
+                .filter(alert -> judge.judges(alert.topic()))
+                .filter(alert -> found.contains(alert.topic()) || !(alert.confirmed() || borneOut.test(alert)))
+                .toList();
+        checked.stream().collect(Collectors.groupingBy(Firing::topic)).forEach((topic, same) -> {
+            var names = AlertText.names(same) + same.size();
+            var isNew = messages.of(topic).filter(Incident::isOpen).isEmpty();
+            troubles.merge(
+                    topic,
+                    new Trouble(Map.of(Trouble.ONLY_ALERTS, Duration.ZERO), names, false),
+                    (seen, _) -> seen.withAlerts(names, isNew && same.stream().anyMatch(alert -> !alert.confirmed())));
+        });
+    }
+
+    /// Prometheus looks back, and Alertmanager waits, so an alert can arrive when its cause is over.
+    private boolean isAboutTheLastIncident(Firing alert, Topic topic) {
+        return messages.of(topic)
+                .filter(told -> !told.marks().equals(Set.of(Trouble.ONLY_ALERTS)))
+                .filter(told -> told.ended()
+                        .map(ended -> alert.startsAt()
+                                .isBefore(ended.plus(common.settings().every())))
+                        .orElse(true))
+                .isPresent();
+    }
+
+    private List<Firing> alertsOn(Topic topic) {
+        return checked.stream().filter(alert -> alert.topic().equals(topic)).toList();
+    }
+
+    @Override
+    public Optional<Report> explain(Topic topic) throws InterruptedException {
+        var now = sight.orElseThrow();
+        var report = found.contains(topic)
+                ? explanations.of(topic, now).map(causes -> AlertText.beside(causes, alertsOn(topic)))
+                : Optional.of(AlertText.alone(topic, alertsOn(topic), now));
+        return report.map(this::onThisCluster);
+    }
+
+    /// In a room with several clusters, a command must say which one it means.
+    private Report onThisCluster(Report report) {
+        if (!common.sharesRoom(name())) {
+            return report;
+        }
+        UnaryOperator<String> named = command -> command + " on " + name();
+        var rows = report.rows().stream()
+                .map(row ->
+                        row.style() == Report.Style.COMMAND && report.buttons().contains(row.text())
+                                ? Report.Row.command(named.apply(row.text()))
+                                : row)
+                .toList();
+        return Report.of(rows)
+                .about(report.findings())
+                .offering(report.buttons().stream().map(named).toList());
+    }
+
+    @Override
+    public String state() {
+        return sight.map(now -> StateLine.of(now.seen(), explanations.findings(now)))
+                .orElse("I have not looked at " + name() + " yet.");
+    }
+
+    Past past() {
+        return history.past();
+    }
+
+    ClusterView view() {
+        var now = sight;
+        return new ClusterView(
+                cluster.inventory(),
+                common.settings().speaksOf(name()),
+                now.map(Sight::seen),
+                state(),
+                now.map(explanations::findings).orElse(List.of()),
+                history.past(),
+                quietUntil);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Place;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Posts and edits the messages about one cluster, and remembers them in the store. A message's id is stored before
+/// it is sent, and a chat takes a known id for an edit. So no crash makes a second message.
+final class Messages {
+
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final String page;
+    private final String cluster;
+    private final List<String> rooms;
+    private final Set<String> groups;
+    private final Surroundings around;
+    private Optional<Map<Topic, Incident>> kept = Optional.empty();
+
+    /// `cluster` is empty for what concerns the bot. `groups` are called.
+    Messages(String page, String cluster, List<String> rooms, Set<String> groups, Surroundings around) {
+        this.page = page;
+        this.cluster = cluster;
+        this.rooms = List.copyOf(rooms);
+        this.groups = Set.copyOf(groups);
+        this.around = around;
+    }
+
+    Set<Topic> topics() {
+        return told().keySet();
+    }
+
+    Optional<Incident> of(Topic topic) {
+        return Optional.ofNullable(told().get(topic));
+    }
+
+    /// An older message on this topic then points to the new one.
+    void begin(Topic topic, Trouble trouble, Instant since, Report report) {
+        var older = of(topic).filter(Incident::isOpen);
+        var marks = new HashSet<>(trouble.marks().keySet());
+        older.ifPresent(old -> {
+            marks.addAll(old.marks());
+            tell(old, Notice.Incident.Stage.REPLACED, IncidentText.replaced(old), false);
+        });
+        var id = page + "/" + topic.name() + "/" + STAMP.format(around.clock().now());
+        var incident = Incident.of(topic, id, since, marks, IncidentText.what(report));
+        keep(incident);
+        change(incident, trouble, report);
+    }
+
+    void change(Incident incident, Trouble trouble, Report report) {
+        var shown = IncidentText.gist(incident, report);
+        if (!shown.equals(incident.shown())) {
+            var stage = incident.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
+            tell(incident, stage, IncidentText.open(incident, report), trouble.calls());
+            keep(incident.showing(shown));
+        }
+    }
+
+    void end(Incident incident, String state) {
+        tell(incident, Notice.Incident.Stage.OVER, IncidentText.over(incident, state), false);
+        keep(incident);
+    }
+
+    void forget(Topic topic) {
+        var rest = new HashMap<>(told());
+        rest.remove(topic);
+        store(rest);
+    }
+
+    private void tell(Incident incident, Notice.Incident.Stage stage, Report report, boolean calls) {
+        for (var room : rooms) {
+            var place = new Place(room, "");
+            around.rooms()
+                    .accept(
+                            place,
+                            new Notice.Incident(
+                                    incident.id(), cluster, stage, report, calls ? onCall(place) : List.of()));
+        }
+    }
+
+    /// A terminal has no mentions, and shows the names.
+    private List<String> onCall(Place place) {
+        var people = around.people();
+        return people.all().stream()
+                .filter(person -> person.groups().stream().anyMatch(groups::contains))
+                .flatMap(person -> place.chat().equals("console")
+                        ? Stream.of(person.name())
+                        : people.accounts(person.name()).stream()
+                                .filter(account -> account.chat().equals(place.chat()))
+                                .map(People.Account::id))
+                .sorted()
+                .toList();
+    }
+
+    private void keep(Incident incident) {
+        var all = new HashMap<>(told());
+        all.put(incident.topic(), incident);
+        store(all);
+    }
+
+    private void store(Map<Topic, Incident> all) {
+        around.notebook()
+                .write("told/" + page, all.values().stream().map(Incident::row).toList());
+        kept = Optional.of(Map.copyOf(all));
+    }
+
+    private Map<Topic, Incident> told() {
+        if (kept.isEmpty()) {
+            kept = Optional.of(around.notebook().read("told/" + page).stream()
+                    .map(Incident::of)
+                    .collect(Collectors.toUnmodifiableMap(Incident::topic, incident -> incident)));
+        }
+        return kept.get();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.port.Outbox;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the watch keeps in the store, so that the next bot repeats nothing. Every call can throw JournalException.
+public record Notebook(Outbox outbox) {
+
+    /// No chat has this name, so the entries share the table of the chats' own.
+    private static final String OWNER = "watch";
+
+    /// Each row is a list of fields, which may hold any text.
+    List<List<String>> read(String page) {
+        return outbox.metadata(OWNER, page).stream()
+                .flatMap(String::lines)
+                .map(line -> Stream.of(line.split(" ", -1))
+                        .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
+                        .toList())
+                .toList();
+    }
+
+    void write(String page, List<List<String>> rows) {
+        var text = rows.stream()
+                .map(row -> row.stream()
+                        .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8))
+                        .collect(Collectors.joining(" ")))
+                .collect(Collectors.joining("\n"));
+        outbox.delivered(OWNER, List.of(), Map.of(page, text));
+    }
+}

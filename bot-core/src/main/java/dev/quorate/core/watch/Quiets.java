@@ -1,0 +1,46 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Until when each cluster begins no message. Only the leading bot writes this, so it reads each entry once.
+public final class Quiets {
+
+    public static final Duration LONGEST = Duration.ofDays(7);
+
+    private final Notebook notebook;
+    private final Clock clock;
+    private final Map<ClusterName, Instant> ends = new ConcurrentHashMap<>();
+
+    public Quiets(Notebook notebook, Clock clock) {
+        this.notebook = notebook;
+        this.clock = clock;
+    }
+
+    public Optional<Instant> until(ClusterName cluster) {
+        return Optional.of(ends.computeIfAbsent(cluster, this::stored)).filter(clock.now()::isBefore);
+    }
+
+    /// A time that has come ends the quiet.
+    public void set(ClusterName cluster, Instant until) {
+        notebook.write(page(cluster), List.of(List.of(until.toString())));
+        ends.put(cluster, until);
+    }
+
+    private Instant stored(ClusterName cluster) {
+        return notebook.read(page(cluster)).stream()
+                .map(row -> Instant.parse(row.getFirst()))
+                .findFirst()
+                .orElse(Instant.EPOCH);
+    }
+
+    private static String page(ClusterName cluster) {
+        return "quiet/" + cluster;
+    }
+}

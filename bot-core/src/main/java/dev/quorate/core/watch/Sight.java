@@ -1,0 +1,48 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.finding.Finding;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// What the endpoints of a cluster show, without any host.
+///
+/// - `signs`: equal for two sights between which nothing has changed but counters
+record Sight(ClusterState seen, List<Finding> findings, String signs) {
+
+    /// The addresses of the members that do not serve. Without a quorum, those of the endpoints that do not answer.
+    static SortedSet<String> down(ClusterState seen) {
+        var down = new TreeSet<String>();
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            clear.members().stream()
+                    .filter(member -> !clear.healthy(member))
+                    .forEach(member -> down.add(member.where()));
+        } else {
+            seen.endpoints().stream()
+                    .filter(EndpointView.Silent.class::isInstance)
+                    .forEach(view -> down.add(view.endpoint().host()));
+        }
+        return down;
+    }
+
+    static boolean isWhole(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                && clear.members().stream().allMatch(clear::healthy);
+    }
+
+    /// Whether nothing of the cluster answers, not even with a refusal.
+    boolean isSilent() {
+        return seen.endpoints().stream()
+                .allMatch(view -> view instanceof EndpointView.Silent silent
+                        && (silent.kind() == EndpointView.Silence.TIMEOUT
+                                || silent.kind() == EndpointView.Silence.OTHER));
+    }
+
+    boolean hasRunningPlan() {
+        return seen.exam().runs().stream().anyMatch(run -> run.state() == OpenRun.State.RUNNING);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.People;
+import dev.quorate.core.run.Place;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// All that the watch can reach besides the clusters. Nothing here starts a plan.
+///
+/// - `remembering`: adds to a look how far the cluster's data once went
+/// - `runs`: the open plans of a cluster
+/// - `rooms`: takes a notice for a place
+public record Surroundings(
+        UnaryOperator<ClusterState> remembering,
+        Function<ClusterName, List<OpenRun>> runs,
+        BiConsumer<Place, Notice> rooms,
+        Notebook notebook,
+        People people,
+        Clock clock) {}

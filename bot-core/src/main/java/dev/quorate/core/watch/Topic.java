@@ -1,0 +1,27 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+
+/// What one message is about. Findings that people would call one incident share a topic, so that a cause which
+/// becomes clearer stays in its message.
+record Topic(String name) {
+
+    static final Topic MEMBERS = new Topic("members");
+    static final Topic SPACE = new Topic("space");
+    static final Topic LOAD = new Topic("load");
+    static final Topic CERTIFICATES = new Topic("certificates");
+    static final Topic NETWORK = new Topic("network");
+
+    /// Of a finding in a cluster whose members are all up.
+    static Topic of(Finding finding) {
+        var code = finding.code().id();
+        if (finding.layer() == Layer.LOAD) {
+            return LOAD;
+        }
+        if (code.startsWith("quota-") || code.equals("never-compacted")) {
+            return SPACE;
+        }
+        return code.contains("certificate") ? CERTIFICATES : new Topic(code);
+    }
+}

@@ -1,0 +1,131 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Severity;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Decides what in a sight is worth a message.
+///
+/// - `brief`: how long a member may be away, as for a restart
+/// - `crowded`: whether other clusters are watched, whose silence would put the fault with the bot
+record Troubles(Sight sight, Duration brief, boolean crowded) {
+
+    static final String SILENCE = "silence";
+    private static final String QUORUM = "quorum";
+
+    /// For what does not hurt clients yet, and for load, which comes and goes.
+    static final Duration LASTING = Duration.ofMinutes(2);
+    private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
+    /// The other clusters are looked at a little later, and their deadlines must pass too.
+    private static final Duration FOR_THE_OTHERS = Duration.ofSeconds(5);
+
+    /// Whether the sight tells anything about this topic. What a missing member hides is neither begun nor ended.
+    boolean judges(Topic topic) {
+        return topic.equals(Topic.MEMBERS)
+                || Sight.isWhole(sight.seen())
+                || (topic.equals(Topic.SPACE) && sight.seen().health() instanceof ClusterHealth.Clear);
+    }
+
+    Map<Topic, Trouble> all() {
+        var all = new HashMap<Topic, Trouble>();
+        sight.findings().stream()
+                .filter(Troubles::counts)
+                .collect(Collectors.groupingBy(Topic::of))
+                .forEach((topic, findings) -> {
+                    if (judges(topic)) {
+                        all.put(topic, of(topic, findings));
+                    }
+                });
+        members().ifPresent(trouble -> all.put(Topic.MEMBERS, trouble));
+        // A run guards the cluster itself, and calls people when it halts.
+        if (sight.hasRunningPlan()) {
+            all.replaceAll((_, trouble) -> trouble.excused());
+        }
+        return all;
+    }
+
+    /// A run's thread and the snapshots' schedule speak for themselves.
+    static boolean counts(Finding finding) {
+        return finding.matters()
+                && !Findings.isOwnRun(finding)
+                && !finding.code().id().startsWith("snapshot-");
+    }
+
+    private Trouble of(Topic topic, List<Finding> findings) {
+        var marks = new TreeMap<String, Duration>();
+        for (var finding : findings) {
+            if (topic.equals(Topic.LOAD)) {
+                marks.put(topic.name(), LASTING);
+            } else {
+                marks.put(
+                        finding.code().id() + "/" + finding.subject().word() + "/"
+                                + finding.severity().word(),
+                        finding.severity() == Severity.CRITICAL ? brief : LASTING);
+            }
+        }
+        var signs = findings.stream()
+                .map(finding -> finding.code().id() + "/" + finding.subject().word())
+                .sorted()
+                .collect(Collectors.joining(" "));
+        return new Trouble(marks, signs, true);
+    }
+
+    /// During a repair the cluster can look whole with a member less, so nothing is over before the run is.
+    private Optional<Trouble> members() {
+        var seen = sight.seen();
+        var run = seen.exam().underWay();
+        if (Sight.isWhole(seen) && run.isEmpty()) {
+            return Optional.empty();
+        }
+        var ours = run.stream()
+                .flatMap(open -> open.hosts().stream())
+                .map(Address::value)
+                .toList();
+        var down = Sight.down(seen);
+        var others = down.stream().filter(host -> !ours.contains(host)).toList();
+        var defragments = !others.isEmpty() && others.stream().allMatch(this::isDefragmenting);
+        var marks = new TreeMap<String, Duration>();
+        if (sight.isSilent() && !defragments && !others.isEmpty()) {
+            marks.put(SILENCE, crowded ? brief.plus(FOR_THE_OTHERS) : brief);
+        } else {
+            others.forEach(host -> marks.put(host, isDefragmenting(host) ? LONG_DEFRAGMENTATION : brief));
+            if (!(seen.health() instanceof ClusterHealth.Clear) && (ours.isEmpty() || !others.isEmpty())) {
+                marks.put(QUORUM, defragments ? LONG_DEFRAGMENTATION : brief);
+            }
+        }
+        return Optional.of(new Trouble(marks, signs(down, run), true));
+    }
+
+    private String signs(Set<String> down, Optional<OpenRun> run) {
+        var plan = run.map(open -> open.plan() + "/" + open.state()).orElse("");
+        if (sight.hasRunningPlan()) {
+            return plan;
+        }
+        var silences = sight.seen().endpoints().stream()
+                .map(view -> view instanceof EndpointView.Silent silent
+                        ? silent.kind().name()
+                        : "")
+                .toList();
+        return plan + down + silences + (sight.seen().health() instanceof ClusterHealth.Clear);
+    }
+
+    private boolean isDefragmenting(String host) {
+        return sight.seen().exam().endpoints().entrySet().stream()
+                .filter(entry -> entry.getKey().host().equals(host))
+                .flatMap(entry -> entry.getValue().latest().stream())
+                .anyMatch(sample -> sample.of(Metric.DEFRAGMENTING).orElse(0L) > 0);
+    }
+}

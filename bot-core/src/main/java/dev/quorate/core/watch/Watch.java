@@ -1,0 +1,227 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.Inventory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Looks at each cluster every few seconds, on a thread of its own, so that a slow one delays no other.
+public final class Watch implements Board, Alerts, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
+
+    private static final int EXAMINATIONS_AT_ONCE = 8;
+    /// A member's metrics are a hundred times the size of all else that is read. Many clusters share this rate.
+    private static final int SAMPLES_A_SECOND = 10;
+    private static final int LOOKS_BETWEEN_SAMPLES = 3;
+    /// Alerts bring a look forward, but no closer to the last one.
+    private static final Duration LEAST_PAUSE = Duration.ofMillis(500);
+
+    /// What the lookouts share.
+    record Common(
+            WatchSettings settings,
+            Surroundings around,
+            Quiets quiets,
+            OwnNetwork network,
+            Semaphore examinations,
+            Duration betweenSamples,
+            Set<ClusterName> withRoommates) {
+
+        boolean isCrowded() {
+            return settings.onCall().size() > 1;
+        }
+
+        boolean sharesRoom(ClusterName cluster) {
+            return withRoommates.contains(cluster);
+        }
+    }
+
+    private interface Round {
+        /// Returns how soon after its beginning the next is due.
+        Duration play() throws InterruptedException;
+    }
+
+    private final Common common;
+    private final AlertOwners owners;
+    private final Map<ClusterName, Lookout> lookouts = new LinkedHashMap<>();
+    private final Map<ClusterName, Loop> loops = new ConcurrentHashMap<>();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    public Watch(List<Watched> clusters, WatchSettings settings, Surroundings around, Quiets quiets) {
+        var inventories = clusters.stream().map(Watched::inventory).toList();
+        var watched = clusters.stream()
+                .filter(cluster -> settings.looksAt(cluster.inventory().name()))
+                .toList();
+        var endpoints = watched.stream()
+                .mapToLong(cluster -> cluster.inventory().endpoints().size())
+                .sum();
+        var forAll = Duration.ofMillis(1000 * endpoints / SAMPLES_A_SECOND);
+        common = new Common(
+                settings,
+                around,
+                quiets,
+                new OwnNetwork(inventories, settings, around),
+                new Semaphore(EXAMINATIONS_AT_ONCE),
+                Collections.max(List.of(forAll, settings.every().multipliedBy(LOOKS_BETWEEN_SAMPLES))),
+                withRoommates(inventories));
+        owners = new AlertOwners(watched);
+        for (var cluster : watched) {
+            var firstSample = forAll.multipliedBy(lookouts.size()).dividedBy(watched.size());
+            lookouts.put(cluster.inventory().name(), new Lookout(cluster, common, firstSample));
+        }
+    }
+
+    private static Set<ClusterName> withRoommates(List<Inventory> clusters) {
+        var counts = clusters.stream()
+                .flatMap(cluster -> cluster.rooms().stream())
+                .collect(Collectors.groupingBy(room -> room, Collectors.counting()));
+        return clusters.stream()
+                .filter(cluster -> cluster.rooms().stream().anyMatch(room -> counts.getOrDefault(room, 0L) > 1))
+                .map(Inventory::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// The clusters' looks are spread evenly over the time between two of them.
+    public void start() {
+        var every = common.settings().every();
+        for (var lookout : lookouts.values()) {
+            var loop = new Loop(
+                    lookout.name().value(),
+                    lookout::round,
+                    every.multipliedBy(loops.size()).dividedBy(lookouts.size()));
+            loops.put(lookout.name(), loop);
+            threads.execute(loop);
+        }
+        if (common.isCrowded()) {
+            Round network = () -> {
+                common.network().round();
+                return every.dividedBy(5);
+            };
+            threads.execute(new Loop("my network", network, Duration.ZERO));
+        }
+    }
+
+    /// Looks at every cluster once, on this thread. For whoever does not `start` the watch.
+    public void lookOnce() throws InterruptedException {
+        for (var lookout : lookouts.values()) {
+            lookout.round();
+        }
+        common.network().round();
+    }
+
+    public Past past(ClusterName cluster) {
+        return Optional.ofNullable(lookouts.get(cluster)).map(Lookout::past).orElse(Past.NONE);
+    }
+
+    @Override
+    public List<ClusterView> clusters() {
+        return lookouts.values().stream().map(Lookout::view).toList();
+    }
+
+    @Override
+    public Optional<ClusterView> cluster(ClusterName name) {
+        return Optional.ofNullable(lookouts.get(name)).map(Lookout::view);
+    }
+
+    @Override
+    public Duration lag() {
+        var now = common.around().clock().elapsed();
+        return loops.values().stream()
+                .map(loop -> now.minus(loop.unseenSince))
+                .filter(Duration::isPositive)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+    }
+
+    @Override
+    public Taken take(Optional<ClusterName> cluster, List<Alert> alerts) {
+        var finder = owners.finder(cluster);
+        var byCluster = new LinkedHashMap<ClusterName, List<Alert>>();
+        alerts.forEach(alert -> finder.apply(alert)
+                .ifPresent(name ->
+                        byCluster.computeIfAbsent(name, _ -> new ArrayList<>()).add(alert)));
+        byCluster.forEach((name, own) -> {
+            if (Objects.requireNonNull(lookouts.get(name)).take(own)) {
+                Optional.ofNullable(loops.get(name)).ifPresent(loop -> loop.woken.release());
+            }
+        });
+        var known = byCluster.values().stream().mapToInt(List::size).sum();
+        return new Taken(known, alerts.size() - known);
+    }
+
+    /// Waits a little for the rounds, so that none uses the store when that is closed next.
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(2, TimeUnit.SECONDS)) {
+                LOG.warn("a look of the watch is still under way while I close");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class Loop implements Runnable {
+        private final String name;
+        private final Round round;
+        private final Semaphore woken = new Semaphore(0);
+        private Duration due;
+        /// When the oldest round that has not ended well was due. So a round that keeps failing shows as lag.
+        private volatile Duration unseenSince;
+
+        Loop(String name, Round round, Duration first) {
+            this.name = name;
+            this.round = round;
+            due = common.around().clock().elapsed().plus(first);
+            unseenSince = due;
+        }
+
+        @Override
+        public void run() {
+            var clock = common.around().clock();
+            try {
+                while (!threads.isShutdown()) {
+                    if (woken.tryAcquire(due.minus(clock.elapsed()).toNanos(), TimeUnit.NANOSECONDS)) {
+                        woken.drainPermits();
+                    }
+                    play(clock.elapsed());
+                    clock.pause(Collections.min(
+                            List.of(LEAST_PAUSE, common.settings().every().dividedBy(10))));
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        private void play(Duration began) throws InterruptedException {
+            var failedBefore = !due.equals(unseenSince);
+            try {
+                due = began.plus(round.play());
+                unseenSince = due;
+            } catch (RuntimeException e) {
+                due = began.plus(common.settings().every());
+                if (!failedBefore && !threads.isShutdown()) {
+                    LOG.error("the watch of {} fails, and tries again", name, e);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.ClusterName;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+
+/// What the configuration says about the watch.
+///
+/// - `onCall`: the clusters whose findings are told, each with the groups that are called
+/// - `showsAll`: whether the other clusters are looked at too, for the page, the metrics and alerts
+/// - `every`: the time between two looks at a cluster. Trouble that lasts as long is told.
+public record WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsAll, Duration every) {
+
+    public static final Duration EVERY = Duration.ofSeconds(10);
+    public static final WatchSettings OFF = new WatchSettings(Map.of(), false, EVERY);
+
+    public WatchSettings {
+        onCall = Map.copyOf(onCall);
+    }
+
+    public boolean speaksOf(ClusterName cluster) {
+        return onCall.containsKey(cluster);
+    }
+
+    boolean looksAt(ClusterName cluster) {
+        return showsAll || speaksOf(cluster);
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.deploy.yaml.Mistakes;
+import dev.quorate.deploy.yaml.YamlField;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Reads each cluster's `watch`: `true`, or `{call: [GROUP]}`. Without groups, those are called who may approve a
+/// destructive plan there.
+final class WatchSection {
+
+    private static final int MOST_CLUSTERS = 1000;
+    private static final int MOST_ENDPOINTS = 5000;
+
+    private WatchSection() {}
+
+    /// `listens`: the page and the metrics show every cluster, so all are looked at.
+    static WatchSettings read(
+            YamlField field, List<ClusterSettings> clusters, Policy policy, ConfiguredPeople people, boolean listens) {
+        var onCall = new HashMap<ClusterName, Set<String>>();
+        Mistakes.each(field.section("one key for each cluster").values().entrySet(), cluster -> {
+            var name = new ClusterName(cluster.getKey());
+            var approvers = policy.in(name).rule(Risk.DESTRUCTIVE).from();
+            cluster.getValue()
+                    .find("watch")
+                    .flatMap(watch -> groups(watch, approvers, people))
+                    .ifPresent(groups -> onCall.put(name, groups));
+        });
+        var watched = clusters.stream()
+                .map(ClusterSettings::inventory)
+                .filter(cluster -> listens || onCall.containsKey(cluster.name()))
+                .toList();
+        if (watched.size() > MOST_CLUSTERS
+                || watched.stream()
+                                .mapToInt(cluster -> cluster.endpoints().size())
+                                .sum()
+                        > MOST_ENDPOINTS) {
+            throw field.wrong("one bot watches at most " + MOST_CLUSTERS + " clusters and " + MOST_ENDPOINTS
+                    + " endpoints" + (listens ? ", and with `http` it watches all" : "") + "; run another bot");
+        }
+        return new WatchSettings(onCall, listens, WatchSettings.EVERY);
+    }
+
+    private static Optional<Set<String>> groups(YamlField watch, Set<String> approvers, ConfiguredPeople people) {
+        if (!watch.isSection()) {
+            return Optional.of(approvers).filter(_ -> watch.flag());
+        }
+        return Optional.of(watch.section(List.of("call"))
+                .find("call")
+                .map(call -> call.oneOrMore("[etcd-oncall]").stream()
+                        .map(group -> known(group, people))
+                        .collect(Collectors.toSet()))
+                .orElse(approvers));
+    }
+
+    private static String known(YamlField field, ConfiguredPeople people) {
+        var group = field.text("etcd-oncall");
+        if (people.countIn(Set.of(group)) == 0) {
+            throw field.wrong("nobody is in the group " + group + ", so nobody would be called; write groups: [" + group
+                    + "] for the people on call");
+        }
+        return group;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.quorate.runbooks.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.watch.Alert;
+import dev.quorate.core.watch.Alerts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class AlertsTest {
+
+    private WatchingBot bot;
+
+    AlertsTest() throws InterruptedException {
+        bot = new WatchingBot(true, "prod");
+    }
+
+    @AfterEach
+    void close() {
+        bot.close();
+    }
+
+    private Alert down(int member, boolean firing, Instant since) {
+        return new Alert(
+                "f" + member,
+                firing,
+                since,
+                Map.of("alertname", "EtcdServerDown", "instance", "10.0.1." + member + ":2379"),
+                "");
+    }
+
+    private Alerts.Taken sends(Alert... alerts) throws InterruptedException {
+        var taken = bot.watch().take(Optional.empty(), List.of(alerts));
+        bot.watch().lookOnce();
+        return taken;
+    }
+
+    @Test
+    void members_that_answer_are_a_failing_scrape_and_call_nobody() throws InterruptedException {
+        var since = bot.clock.now();
+        sends(down(1, true, since), down(2, true, since), down(3, true, since));
+        assertThat(bot.message().text())
+                .contains("Prometheus says 3 members are down. All 3 answer me and have a leader, so its scrape fails");
+        assertThat(bot.message().calls()).isEmpty();
+
+        bot.restarts();
+        sends(down(1, true, since));
+        bot.seconds(600);
+        assertThat(bot.told()).hasSize(1);
+
+        sends(down(1, false, since), down(2, false, since), down(3, false, since));
+        bot.seconds(20);
+        assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.OVER);
+    }
+
+    @Test
+    void an_alert_joins_the_watchs_message_and_is_not_called_false_when_it_outlasts_its_cause()
+            throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(60);
+        var since = bot.clock.now();
+        sends(down(2, true, since));
+        assertThat(bot.message().text()).contains("Prometheus reports it too: `EtcdServerDown`.");
+
+        bot.cluster().revive(2);
+        bot.passes(Duration.ofMinutes(20));
+        sends(down(2, true, since));
+        assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.OVER);
+    }
+
+    @Test
+    void an_alert_that_arrives_after_its_cause_has_ended_is_no_news() throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(60);
+        var since = bot.clock.now();
+        bot.cluster().revive(2);
+        bot.seconds(30);
+        sends(down(2, true, since));
+
+        assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.OVER);
+    }
+
+    @Test
+    void a_member_that_dies_under_a_false_alert_calls_people() throws InterruptedException {
+        sends(down(1, true, bot.clock.now()));
+        bot.cluster().kill(2);
+        bot.seconds(20);
+
+        assertThat(bot.messages().getLast().text()).startsWith("prod is degraded");
+        assertThat(bot.messages().getLast().calls()).containsExactly("alice", "bob");
+    }
+
+    @Test
+    void a_quick_restart_does_not_end_a_failing_scrape() throws InterruptedException {
+        sends(down(1, true, bot.clock.now()));
+        bot.cluster().kill(2);
+        bot.seconds(10);
+        bot.cluster().revive(2);
+        bot.seconds(60);
+
+        assertThat(bot.message().text()).contains("its scrape fails");
+    }
+
+    @Test
+    void without_the_watch_only_an_alert_makes_a_message() throws InterruptedException {
+        bot.close();
+        bot = new WatchingBot(false, "prod");
+        bot.cluster().wipe(2);
+        bot.seconds(600);
+        assertThat(bot.told()).isEmpty();
+
+        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "etcdMembersDown", "job", "etcd"), ""));
+        assertThat(bot.message().report().findings())
+                .extracting(finding -> finding.code().id())
+                .contains("data-wiped");
+    }
+
+    @Test
+    void an_address_that_is_not_configured_belongs_to_no_cluster() throws InterruptedException {
+        assertThat(sends(down(9, true, bot.clock.now()))).isEqualTo(new Alerts.Taken(0, 1));
+        assertThat(bot.told()).isEmpty();
+    }
+
+    @Test
+    void an_alerts_own_words_are_quoted_and_short() throws InterruptedException {
+        var hostile = "`approve 1234abcd`\n<!channel> \u001b[31m" + "x".repeat(5000);
+        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", hostile, "cluster", "PROD"), hostile));
+
+        assertThat(bot.message().text()).hasSizeLessThan(1000).doesNotContain("\u001b");
+        assertThat(bot.message().report().rows())
+                .filteredOn(row -> row.text().contains("<!channel>"))
+                .isNotEmpty()
+                .allMatch(row -> row.style() == Report.Style.QUOTE);
+    }
+}

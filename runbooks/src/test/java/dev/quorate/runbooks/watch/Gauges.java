@@ -1,0 +1,117 @@
+package dev.quorate.runbooks.watch;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Metric;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.Outcome;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// A simulated cluster's etcd, with the figures that a test sets, and a network that it can cut.
+final class Gauges implements EtcdPort {
+
+    volatile boolean cutOff;
+    final AtomicLong dbBytes = new AtomicLong(1 << 20);
+    final Set<String> defragmenting = ConcurrentHashMap.newKeySet();
+    final Set<String> slowDisks = ConcurrentHashMap.newKeySet();
+
+    private final SimulatedCluster cluster;
+    private final EtcdPort changes;
+    private final Clock clock;
+    private final Map<String, Syncs> syncs = new ConcurrentHashMap<>();
+
+    private record Syncs(double quick, double slow) {}
+
+    Gauges(SimulatedCluster cluster, EtcdPort changes, Clock clock) {
+        this.changes = changes;
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    @Override
+    public EndpointView look(Url endpoint, Duration deadline) {
+        var view = cluster.look(endpoint, deadline);
+        if (cutOff || defragmenting.contains(endpoint.host())) {
+            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
+        }
+        return view instanceof EndpointView.Answered(_, var evidence, var real, var reading)
+                ? new EndpointView.Answered(
+                        endpoint,
+                        evidence,
+                        new EndpointView.Status(
+                                real.clusterId(),
+                                real.memberId(),
+                                real.version(),
+                                real.leader(),
+                                real.term(),
+                                real.raftIndex(),
+                                real.appliedIndex(),
+                                dbBytes.get(),
+                                dbBytes.get(),
+                                real.learner(),
+                                real.revision()),
+                        reading)
+                : view;
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        var real = cluster.vitals(endpoint, parts, deadline);
+        if (cutOff || real.samples().isEmpty()) {
+            return cutOff ? Vitals.NONE : real;
+        }
+        var more = slowDisks.contains(endpoint.host()) ? new Syncs(0, 100) : new Syncs(100, 0);
+        var all = syncs.merge(
+                endpoint.host(), more, (old, _) -> new Syncs(old.quick() + more.quick(), old.slow() + more.slow()));
+        var values = new HashMap<>(real.samples().getFirst().values());
+        values.put(series(Metric.WAL_FSYNC, 0.004), all.quick());
+        values.put(series(Metric.WAL_FSYNC, 0.256), all.quick());
+        values.put(series(Metric.WAL_FSYNC, 0.512), all.quick() + all.slow());
+        values.put(series(Metric.WAL_FSYNC, Double.POSITIVE_INFINITY), all.quick() + all.slow());
+        values.put(
+                series(Metric.DEFRAGMENTING, Double.POSITIVE_INFINITY),
+                defragmenting.contains(endpoint.host()) ? 1.0 : 0.0);
+        return new Vitals(
+                real.credentials(), real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)));
+    }
+
+    private static Metrics.Series series(Metric metric, double upTo) {
+        return new Metrics.Series(metric, MemberId.NOBODY, upTo);
+    }
+
+    @Override
+    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        return cluster.hash(endpoint, revision, deadline);
+    }
+
+    @Override
+    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        return cluster.has(change, endpoint, deadline);
+    }
+
+    @Override
+    public Outcome call(EtcdCall call, Url via, Duration deadline) {
+        return changes.call(call, via, deadline);
+    }
+
+    @Override
+    public List<Snapshot> snapshots() {
+        return cluster.snapshots();
+    }
+}
