@@ -35,7 +35,8 @@ public final class SettingsFile {
             }
             return;
         }
-        var start = at;
+        // The first character belongs to the name, even if it is `=`.
+        var start = at++;
         while (isInLine() && !isAt("=")) {
             at++;
         }

@@ -5,6 +5,7 @@ import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Checks how the member would find its cluster: it uses one bootstrap method, sets nothing as both flag and variable,
@@ -87,7 +88,7 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
 
     private List<CheckLine> forced() {
         return settings.value("force-new-cluster")
-                        .filter(value -> !value.equals("false"))
+                        .filter(value -> FlagKind.isOn(value) || Settings.isOpen(value))
                         .isPresent()
                 ? List.of(CheckLine.fail(
                         unit.label() + ": " + settings.written("force-new-cluster")
@@ -103,6 +104,17 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                         unit.label() + ": `" + item + "` in " + settings.written("initial-cluster")
                                 + " is not NAME=URL",
                         "write NAME=http://HOST:2380, with the scheme and the port")));
+        list.shared()
+                .forEach(url -> findings.add(CheckLine.fail(
+                        unit.label() + ": two members have " + url + " in " + settings.written("initial-cluster")
+                                + ", so etcd stops with `duplicate url`",
+                        "give each member its own URL")));
+        if (list.urlsOf("").stream().map(Url::host).distinct().count() > 1) {
+            findings.add(CheckLine.fail(
+                    unit.label() + ": several entries of " + settings.written("initial-cluster")
+                            + " have no name, so etcd counts them as one member",
+                    "give each a name; joining compares only the URLs"));
+        }
         findings.addAll(name(list));
         if (unknownState().isEmpty()
                 && settings.value("initial-cluster-state")
@@ -122,15 +134,33 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
     private List<CheckLine> name(InitialCluster list) {
         var name = settings.value("name");
         if (name.isEmpty()) {
-            return List.of(CheckLine.warn(
-                    unit.label() + ": the member's name is not set here, and the list has "
-                            + String.join(", ", list.names()),
-                    "set ETCD_NAME or --name to the name of this host in the list"));
+            var what = unit.label() + ": the member's name is not set here, and the list has "
+                    + String.join(", ", list.names());
+            var instead = "set ETCD_NAME or --name to the name of this host in the list";
+            // The units that read only an environment file have a name of their own, the host's.
+            var refused = unit.complete()
+                    && settings.flags().values().containsKey("initial-cluster")
+                    && settings.startsEtcd()
+                    && !settings.has("config-file")
+                    && settings.isKnown("initial-cluster")
+                    && !list.names().contains("default");
+            return List.of(refused ? CheckLine.fail(what, instead) : CheckLine.warn(what, instead));
         }
         if (!settings.isKnown("name") || !settings.isKnown("initial-cluster")) {
             return List.of();
         }
         return list.names().contains(name.get()) ? ownUrls(list, name.get()) : List.of(notListed(name.get(), list));
+    }
+
+    /// etcd then advertises localhost:2380, or the host's first address if it listens on all.
+    private List<CheckLine> unadvertised(Set<Url> own, String name) {
+        return own.stream().allMatch(url -> url.toString().matches("http://(localhost|127\\.0\\.0\\.1):2380"))
+                        || settings.value("listen-peer-urls").orElse("").contains("0.0.0.0")
+                ? List.of()
+                : List.of(CheckLine.fail(
+                        unit.label() + ": " + name + " is at " + own
+                                + " in the list, and advertises http://localhost:2380",
+                        "set initial-advertise-peer-urls to its URL in the list"));
     }
 
     private CheckLine notListed(String name, InitialCluster list) {
@@ -145,6 +175,9 @@ record BootstrapFindings(HostUnit unit, Settings settings) {
                 .map(Url::parse)
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());
+        if (!settings.has("initial-advertise-peer-urls") && unit.complete() && !settings.has("config-file")) {
+            return unadvertised(list.urlsOf(name), name);
+        }
         return advertised.isEmpty()
                         || advertised.equals(list.urlsOf(name))
                         || !settings.isKnown("initial-advertise-peer-urls")

@@ -65,7 +65,7 @@ record ConfigTree(String label, JsonNode root) {
 
     Read read() {
         var parts = new LinkedHashMap<String, List<Part>>();
-        var findings = new ArrayList<CheckLine>();
+        var findings = new ArrayList<>(TreeForm.of(root).findings(label, root));
         section().ifPresent(section -> {
             add(
                     parts,
@@ -127,7 +127,10 @@ record ConfigTree(String label, JsonNode root) {
         if (!either(unit, "contents", "content").asText("").isEmpty()) {
             parts.add(part(name, name, either(unit, "contents", "content").asText()));
         }
-        for (var dropIn : either(unit, "dropins", "drop-ins")) {
+        for (var dropIn : either(unit, "dropins", unit.has("drop_ins") ? "drop_ins" : "drop-ins")) {
+            if (dropIn.has("contents_local")) {
+                continue;
+            }
             parts.add(part(
                     name,
                     dropIn.path("name").asText(),

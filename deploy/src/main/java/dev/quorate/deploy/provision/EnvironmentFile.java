@@ -2,10 +2,10 @@ package dev.quorate.deploy.provision;
 
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.host.SettingsFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /// A file of variables that a unit names in `EnvironmentFile=`. systemd skips its lines without `=`, such as
 /// `[member]`.
@@ -16,6 +16,8 @@ record EnvironmentFile(String label, String name, String text) {
     private static final Pattern VARIABLE = Pattern.compile("(?m)^[# \\t]*+(?:export )?(?:ETCD_\\w++|DAEMON_ARGS) *+=");
     private static final Pattern OF_UNIT =
             Pattern.compile("(?mi)^[ \\t]*+(?:\\[(?:Service|Unit|Container)]|Environment=|ExecStart=)");
+    private static final Pattern COMMENT_AFTER_VALUE =
+            Pattern.compile("ETCD_\\w++ *+= *+(?:\"[^\"]*+\"|'[^']*+'|[^\\s\"']++)\\s++#");
     private static final Pattern OF_YAML = Pattern.compile("(?m)^(?:[\\w-]++:|\\{)");
 
     static boolean isOne(String text) {
@@ -41,12 +43,19 @@ record EnvironmentFile(String label, String name, String text) {
     }
 
     List<CheckLine> findings() {
-        var lines = text.lines().toList();
-        return IntStream.range(0, lines.size())
-                .filter(at -> lines.get(at).strip().startsWith("export "))
-                .mapToObj(at -> CheckLine.fail(
-                        label + ":" + (at + 1) + ": systemd ignores a line that begins with `export`",
-                        "write NAME=VALUE alone"))
-                .toList();
+        var lines = text.lines().map(String::strip).toList();
+        var findings = new ArrayList<CheckLine>();
+        for (var at = 0; at < lines.size(); at++) {
+            var where = label + ":" + (at + 1);
+            if (lines.get(at).startsWith("export ")) {
+                findings.add(CheckLine.fail(
+                        where + ": systemd ignores a line that begins with `export`", "write NAME=VALUE alone"));
+            } else if (COMMENT_AFTER_VALUE.matcher(lines.get(at)).lookingAt()) {
+                findings.add(CheckLine.warn(
+                        where + ": systemd takes a comment after a value as part of the value",
+                        "move the comment to a line of its own"));
+            }
+        }
+        return findings;
     }
 }

@@ -88,7 +88,9 @@ public record FileCheck(List<LiveCluster> clusters) {
         unit.read().forEach(part -> findings.addAll(new SyntaxFindings(part).list()));
         findings.addAll(new CommandFindings(unit, computed, settings).list());
         findings.addAll(new BootstrapFindings(unit, settings).list());
+        findings.addAll(new FlagFindings(unit, settings).list());
         findings.addAll(new ValueFindings(unit, settings).list());
+        findings.addAll(new ListenFindings(unit, settings).list());
         findings.addAll(new UrlFindings(unit, settings).list());
         settings.version()
                 .or(() -> computed.container().flatMap(Container::version))

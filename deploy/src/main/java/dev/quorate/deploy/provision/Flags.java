@@ -1,6 +1,8 @@
 package dev.quorate.deploy.provision;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -9,31 +11,49 @@ import java.util.TreeMap;
 /// - `values`: by the flag's name without dashes; for a repeated flag, the last value
 /// - `withColon`: flags written as `--flag: value` or `--flag:value`, which etcd does not know; their intended values
 ///   are also in `values`
-record Flags(SortedMap<String, String> values, SortedMap<String, String> withColon) {
+/// - `withoutValue`: flags that need a value and have none
+/// - `strays`: words that belong to no flag, each with the flag before it
+record Flags(
+        SortedMap<String, String> values,
+        SortedMap<String, String> withColon,
+        List<String> withoutValue,
+        SortedMap<String, String> strays) {
     static Flags of(List<String> arguments) {
         var reading = new Reading(arguments);
         while (reading.at < arguments.size()) {
             reading.next();
         }
-        return new Flags(reading.values, reading.withColon);
+        return new Flags(reading.values, reading.withColon, reading.withoutValue, reading.strays);
     }
 
     private static final class Reading {
         private final List<String> arguments;
         private final SortedMap<String, String> values = new TreeMap<>();
         private final SortedMap<String, String> withColon = new TreeMap<>();
+        private final List<String> withoutValue = new ArrayList<>();
+        private final SortedMap<String, String> strays = new TreeMap<>();
+        private final long plain;
+        private String previous = "";
         private int at = 1;
 
         Reading(List<String> arguments) {
             this.arguments = arguments;
+            this.plain = arguments.stream()
+                    .takeWhile(word -> word.chars().noneMatch(c -> "|&;<>`(){}$#\\".indexOf(c) >= 0))
+                    .count();
         }
 
         void next() {
             var word = arguments.get(at++);
             if (!word.startsWith("-")) {
+                if (!previous.isEmpty() && isPlain()) {
+                    strays.put(previous, word);
+                }
+                previous = "";
                 return;
             }
             var flag = word.replaceFirst("^--?", "");
+            previous = flag.split("=", 2)[0];
             var equals = flag.indexOf('=');
             var colon = flag.indexOf(':');
             if (colon > 0 && (equals < 0 || colon < equals)) {
@@ -43,8 +63,28 @@ record Flags(SortedMap<String, String> values, SortedMap<String, String> withCol
             } else if (equals >= 0) {
                 values.put(flag.substring(0, equals), flag.substring(equals + 1));
             } else {
-                values.put(flag, following());
+                values.put(flag, valueOf(flag));
             }
+        }
+
+        private String valueOf(String flag) {
+            var kind = FlagKind.of(flag);
+            if (kind.equals(Optional.of(FlagKind.SWITCH))) {
+                return "true";
+            }
+            if (kind.isEmpty()) {
+                return following();
+            }
+            if (at == arguments.size() || arguments.get(at).matches("(?s)--?[A-Za-z].*")) {
+                withoutValue.add(flag);
+                return "";
+            }
+            return arguments.get(at++);
+        }
+
+        /// Whether the words so far reach etcd as they stand: a shell or a template may make something else of them.
+        private boolean isPlain() {
+            return at <= plain;
         }
 
         /// Returns the next word unless it is a flag itself. A flag without a value means `true`.

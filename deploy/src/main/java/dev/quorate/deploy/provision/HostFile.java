@@ -1,12 +1,11 @@
 package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.quorate.deploy.check.CheckLine;
+import dev.quorate.deploy.yaml.ForeignYaml;
 import dev.quorate.deploy.yaml.SavedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,12 +24,8 @@ import java.util.stream.Stream;
 record HostFile(Path path) {
     private static final int LARGEST = 1 << 20;
     private static final Pattern UNIT_LINE = Pattern.compile("\\[.*|[A-Za-z][A-Za-z0-9]*\\s*=.*");
-    private static final ObjectMapper JSON = strict(new JsonFactory());
-    private static final ObjectMapper YAML = strict(new YAMLFactory());
-
-    private static ObjectMapper strict(JsonFactory factory) {
-        return new ObjectMapper(factory).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION.mappedFeature());
-    }
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION.mappedFeature());
 
     Read read() {
         try {
@@ -65,39 +61,50 @@ record HostFile(Path path) {
                 .findFirst()
                 .orElse("");
         if (first.startsWith("{")) {
-            return tree(JSON, "JSON", text);
+            return json(text);
         }
-        return UNIT_LINE.matcher(first).matches() ? unit(text) : tree(YAML, "YAML", text);
+        return UNIT_LINE.matcher(first).matches() ? unit(text) : yaml(text);
     }
 
-    private Read tree(ObjectMapper mapper, String kind, String text) throws IOException {
+    private Read json(String text) throws IOException {
         try {
-            var root = mapper.readTree(text);
-            return known(root, kind)
-                    ? summed(new ConfigTree(path.toString(), root).read(), kind(root))
-                    : new OtherForms(path.toString()).in(root).orElseGet(this::strange);
+            return tree(JSON.readTree(text), "JSON");
         } catch (JacksonException e) {
-            var tab = SavedText.tab(text).filter(_ -> kind.equals("YAML"));
-            if (tab.isPresent()) {
-                return flawed(tab.get());
-            }
-            var where = e.getLocation();
-            return unreadable(
-                    "is not " + kind + (where == null ? "" : " from line " + where.getLineNr() + " on"),
-                    "check brackets, quotes, indentation and duplicate keys");
+            return malformed(
+                    "JSON",
+                    e.getLocation() == null
+                            ? OptionalInt.empty()
+                            : OptionalInt.of(e.getLocation().getLineNr()));
         }
+    }
+
+    private Read yaml(String text) {
+        try {
+            return tree(ForeignYaml.read(text, ForeignYaml.Twice.REFUSED), "YAML");
+        } catch (ForeignYaml.Malformed e) {
+            return SavedText.tab(text).map(this::flawed).orElseGet(() -> malformed("YAML", e.line()));
+        }
+    }
+
+    private Read malformed(String kind, OptionalInt line) {
+        return unreadable(
+                "is not " + kind + (line.isEmpty() ? "" : " from line " + line.getAsInt() + " on"),
+                "check brackets, quotes, indentation and duplicate keys");
+    }
+
+    private Read tree(JsonNode root, String kind) {
+        return known(root, kind)
+                ? summed(
+                        new ConfigTree(path.toString(), root).read(),
+                        TreeForm.of(root).title(root))
+                : new OtherForms(path.toString()).in(root).orElseGet(this::strange);
     }
 
     private static boolean known(JsonNode root, String kind) {
         return root.has("ignition")
                 || (kind.equals("YAML")
-                        && Stream.of("etcd", "systemd", "storage", "coreos").anyMatch(root::has));
-    }
-
-    private static String kind(JsonNode root) {
-        return root.has("ignition")
-                ? "Ignition " + root.path("ignition").path("version").asText("without a version")
-                : root.has("variant") ? "Butane" : root.has("coreos") ? "cloud-config" : "Container Linux Config";
+                        && Stream.of("variant", "etcd", "systemd", "storage", "coreos")
+                                .anyMatch(root::has));
     }
 
     private Read summed(Read read, String kind) {

@@ -1,5 +1,6 @@
 package dev.quorate.deploy.provision;
 
+import dev.quorate.deploy.check.CheckLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,9 +13,16 @@ import java.util.Optional;
 /// - `label`: its name in findings about the whole unit
 /// - `variables`: variables from outside its parts, which override their `Environment=`
 /// - `command`: the command, if something other than `ExecStart=` starts etcd
-record HostUnit(String label, String name, List<Part> parts, Map<String, String> variables, List<String> command) {
+/// - `complete`: no other file adds settings, so what is not set has etcd's default
+record HostUnit(
+        String label,
+        String name,
+        List<Part> parts,
+        Map<String, String> variables,
+        List<String> command,
+        boolean complete) {
     HostUnit(String label, String name, List<Part> parts) {
-        this(label, name, parts, Map.of(), List.of());
+        this(label, name, parts, Map.of(), List.of(), false);
     }
 
     HostUnit {
@@ -27,7 +35,7 @@ record HostUnit(String label, String name, List<Part> parts, Map<String, String>
 
     /// Creates a unit for settings that come without unit files.
     static HostUnit of(String label, Map<String, String> variables, List<String> command) {
-        return new HostUnit(label, label, List.of(), variables, command);
+        return new HostUnit(label, label, List.of(), variables, command, true);
     }
 
     /// The paths after `EnvironmentFile=`, in systemd's order.
@@ -54,7 +62,28 @@ record HostUnit(String label, String name, List<Part> parts, Map<String, String>
                         .filter(file -> file.isNamedBy(path))
                         .findFirst()
                         .ifPresent(file -> all.putAll(file.variables())));
-        return new HostUnit(label, name, parts, all, command);
+        var given = environmentFiles().stream().allMatch(path -> files.stream().anyMatch(file -> file.isNamedBy(path)));
+        return new HostUnit(
+                label,
+                name,
+                parts,
+                all,
+                command,
+                given
+                        && (complete
+                                || (isWhole()
+                                        && read().stream()
+                                                .anyMatch(part -> !part.text()
+                                                        .all("ExecStart")
+                                                        .isEmpty()))));
+    }
+
+    /// A fault that depends on a default fails, unless a file that was not given may set that value. `set`: it depends
+    /// on no default.
+    CheckLine certainly(boolean set, String what, String instead) {
+        return set || complete
+                ? CheckLine.fail(what, instead)
+                : CheckLine.warn(what + ", unless another file sets the rest", instead);
     }
 
     boolean isWhole() {

@@ -2,11 +2,9 @@ package dev.quorate.deploy.provision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.core.cluster.ContainerRun;
-import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.deploy.check.CheckLine;
 import dev.quorate.host.SettingsFile;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +16,6 @@ import java.util.stream.Stream;
 /// Settings of etcd that stand in no service of systemd: its own configuration file, a static pod, a quadlet, a
 /// script.
 record OtherForms(String label) {
-    private static final List<String> OWN_KEYS =
-            List.of("data-dir", "listen-client-urls", "listen-peer-urls", "initial-cluster");
 
     Optional<Read> in(JsonNode root) {
         if (root.path("kind").asText().equals("Pod")) {
@@ -30,9 +26,11 @@ record OtherForms(String label) {
                     .findFirst()
                     .map(container -> pod(root.path("spec"), container));
         }
-        return root.propertyStream().anyMatch(key -> OWN_KEYS.contains(ownKey(key.getKey())))
-                ? Optional.of(configuration(root))
-                : Optional.empty();
+        if (!OwnConfiguration.isOne(root)) {
+            return Optional.empty();
+        }
+        var own = new OwnConfiguration(label, root);
+        return Optional.of(read("etcd's own configuration file", Map.of(), own.command(), own.findings()));
     }
 
     /// Reads it as the `podman run` that would do the same.
@@ -58,30 +56,6 @@ record OtherForms(String label) {
         return read("static pod", Map.of(), command, List.of());
     }
 
-    private Read configuration(JsonNode root) {
-        var command = new ArrayList<>(List.of("etcd"));
-        command.addAll(flags("--", root));
-        command.addAll(flags("--", root.path("client-transport-security")));
-        command.addAll(flags("--peer-", root.path("peer-transport-security")));
-        var findings = root.propertyStream().flatMap(key -> misread(key.getKey(), key.getValue()).stream());
-        return read("etcd's own configuration file", Map.of(), command, findings.toList());
-    }
-
-    private Optional<CheckLine> misread(String key, JsonNode value) {
-        if (!key.equalsIgnoreCase(ownKey(key))) {
-            return Optional.of(CheckLine.fail(label + ": etcd ignores the key " + key, "write " + ownKey(key)));
-        }
-        return value.isArray() && key.matches(".*-urls|initial-cluster")
-                ? Optional.of(CheckLine.fail(
-                        label + ": etcd refuses to start with a list under " + key,
-                        "write one string, separated by commas"))
-                : Optional.empty();
-    }
-
-    private static String ownKey(String key) {
-        return key.replaceFirst("^(--|ETCD_)", "").replace('_', '-').toLowerCase(Locale.ROOT);
-    }
-
     /// Takes the variables that it exports, and the last command that starts etcd or a container.
     Optional<Read> script(String text) {
         var lines = text.replaceAll("\\\\\r?\n", " ")
@@ -102,16 +76,6 @@ record OtherForms(String label) {
                                 || ContainerRun.of(words).isPresent()))
                 .findFirst()
                 .map(command -> read("script", variables, command, List.of()));
-    }
-
-    /// etcd ignores a key that it has stopped supporting. That is harmful only for `discovery`.
-    private static List<String> flags(String prefix, JsonNode block) {
-        return block.propertyStream()
-                .filter(key -> !key.getValue().asText("").isEmpty())
-                .filter(key -> key.getKey().equals("discovery")
-                        || Arrays.stream(DroppedFlags.values()).noneMatch(dropped -> dropped.has(key.getKey())))
-                .map(key -> prefix + key.getKey() + "=" + key.getValue().asText())
-                .toList();
     }
 
     /// Reads it as the service that podman generates.

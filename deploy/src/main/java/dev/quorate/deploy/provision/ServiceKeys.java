@@ -20,25 +20,11 @@ final class ServiceKeys {
         return KNOWN.contains(key) || key.startsWith("X-");
     }
 
-    /// Returns the key that was probably meant: it differs in case, or by one missing, extra or wrong letter.
+    /// Returns the key that was probably meant: it differs in case, or by a slip of the finger.
     static Optional<String> near(String key) {
         return KNOWN.stream()
-                .filter(known -> known.equalsIgnoreCase(key) || differsInOneLetter(known, key))
+                .filter(known -> known.equalsIgnoreCase(key) || Spelling.isSlip(known, key))
                 .findFirst();
-    }
-
-    private static boolean differsInOneLetter(String one, String other) {
-        var shorter = one.length() <= other.length() ? one : other;
-        var longer = one.length() <= other.length() ? other : one;
-        var same = 0;
-        while (same < shorter.length() && shorter.charAt(same) == longer.charAt(same)) {
-            same++;
-        }
-        return longer.length() - shorter.length() <= 1
-                && (longer.substring(Math.min(same + 1, longer.length())).equals(shorter.substring(same))
-                        || (shorter.length() == longer.length()
-                                && longer.substring(Math.min(same + 1, longer.length()))
-                                        .equals(shorter.substring(Math.min(same + 1, shorter.length())))));
     }
 
     private static Set<String> read() {

@@ -74,6 +74,12 @@ record Settings(Optional<String> program, Flags flags, SortedMap<String, String>
                 .flatMap(tag -> Version.parse(tag.replaceFirst("^v", "")));
     }
 
+    /// Returns whether the flags are etcd's: the unit may start k3s, rkt or a script with flags of their own.
+    boolean startsEtcd() {
+        return isWrapped()
+                || program.filter(word -> word.matches("(.*/)?etcd2?")).isPresent();
+    }
+
     /// Returns whether the program is Container Linux's wrapper, whose unit sets ETCD_NAME=%m.
     boolean isWrapped() {
         return program.filter(word -> word.endsWith("/etcd-wrapper")).isPresent();

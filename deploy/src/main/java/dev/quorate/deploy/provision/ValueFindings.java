@@ -66,7 +66,7 @@ record ValueFindings(HostUnit unit, Settings settings) {
     private List<CheckLine> malformed() {
         return URLS.stream()
                 .flatMap(setting -> settings.items(setting).stream()
-                        .filter(item -> Url.parse(item).isEmpty() && !hasQuotes(item))
+                        .filter(item -> Url.parse(item).isEmpty() && !hasQuotes(item) && !item.matches("unixs?://.+"))
                         .map(item -> CheckLine.fail(
                                 unit.label() + ": `" + item + "` in " + settings.written(setting)
                                         + " is not a valid etcd URL",
@@ -74,7 +74,7 @@ record ValueFindings(HostUnit unit, Settings settings) {
                 .toList();
     }
 
-    private static boolean hasQuotes(String item) {
+    static boolean hasQuotes(String item) {
         return item.contains("\"") || item.contains("'") || hasCurlyQuotes(item);
     }
 
@@ -120,7 +120,7 @@ record ValueFindings(HostUnit unit, Settings settings) {
 
     private List<CheckLine> certificate(String listen, String peer) {
         var secure = schemes(listen).contains("https");
-        var automatic = settings.value(peer + "auto-tls").filter("true"::equals).isPresent();
+        var automatic = settings.value(peer + "auto-tls").filter(FlagKind::isOn).isPresent();
         if (secure && !automatic && !(settings.has(peer + "cert-file") && settings.has(peer + "key-file"))) {
             return List.of(CheckLine.fail(
                     unit.label() + ": " + settings.written(listen) + " is https, without " + peer + "cert-file and "

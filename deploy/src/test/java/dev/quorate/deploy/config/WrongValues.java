@@ -20,6 +20,15 @@ final class WrongValues {
                 wrong(store, "", "1: store: expected a single value; write sqlite:/var/lib/quorate/quorate.db"),
                 wrong(store, "[a]", "1: store: expected a single value; write sqlite:/var/lib/quorate/quorate.db"),
                 wrong(store, "\"sqlite:a\\0b\"", "1: store: not a path; write sqlite:/var/lib/quorate/quorate.db"),
+                wrong(
+                        store,
+                        "sqlite:${STATE_DIRECTORY}/quorate.db",
+                        "1: store: variables are not expanded, so ${STATE_DIRECTORY} would be taken as a name; write"
+                                + " the full path"),
+                wrong(
+                        store,
+                        "sqlite:/var/lib/$USER/quorate.db",
+                        "1: store: variables are not expanded, so $USER would be taken as a name; write the full path"),
                 wrong(store, "postgresql:db", database),
                 wrong(store, "postgresql://host/db", database),
                 wrong(

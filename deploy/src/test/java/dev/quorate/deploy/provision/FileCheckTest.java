@@ -82,8 +82,9 @@ final class FileCheckTest {
                         + " ETCD_ADVERTISE_CLIENT_URLS=https://10.0.1.4:2379 | fail  30-join.conf:"
                         + " ETCD_ADVERTISE_CLIENT_URLS says https, and ETCD_LISTEN_CLIENT_URLS listens with http |"
                         + " write the same scheme in both",
-                "Environment=ETCD_LISTEN_CLIENT_URLS=https://10.0.1.4:2379 | fail  30-join.conf:"
-                        + " ETCD_LISTEN_CLIENT_URLS is https, without cert-file and key-file | write both",
+                "Environment=ETCD_LISTEN_CLIENT_URLS=https://10.0.1.4:2379"
+                    + " ETCD_ADVERTISE_CLIENT_URLS=https://10.0.1.4:2379 | fail  30-join.conf: ETCD_LISTEN_CLIENT_URLS"
+                    + " is https, without cert-file and key-file | write both",
                 "Environment=ETCD_LISTEN_PEER_URLS=http://10.0.1.4:2380 ETCD_PEER_CERT_FILE=/a | warn  30-join.conf:"
                         + " ETCD_PEER_CERT_FILE is set, and ETCD_LISTEN_PEER_URLS is plain http | write https"
             })

@@ -19,7 +19,11 @@ final class OrdinaryFilesTest {
     private static final String LIST = "kv1=http://10.30.0.11:2380,kv2=http://10.30.0.12:2380";
     private static final String NOT_LISTED = "has no kv3, only kv1, kv2";
     private static final String VARIABLES = "ETCD_NAME=kv3\nETCD_INITIAL_CLUSTER=\"" + LIST + "\"\n";
-    private static final String UNIT = "[Service]\nEnvironmentFile=-/etc/etcd.env\nExecStart=/bin/etcd --name=kv1\n";
+    private static final String UNIT = """
+        [Service]
+        EnvironmentFile=-/etc/etcd.env
+        ExecStart=/bin/etcd --name=kv1 --initial-advertise-peer-urls=http://10.30.0.11:2380
+        """;
 
     @TempDir
     Path temporary;
@@ -61,8 +65,8 @@ final class OrdinaryFilesTest {
     }
 
     private static String butane(String path, String text) {
-        return "variant: flatcar\nstorage:\n  files:\n  - path: " + path + "\n    contents:\n      inline: |\n"
-                + text.indent(8);
+        return "variant: flatcar\nversion: 1.0.0\nstorage:\n  files:\n  - path: " + path
+                + "\n    contents:\n      inline: |\n" + text.indent(8);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -109,9 +113,39 @@ final class OrdinaryFilesTest {
                 arguments("write data-dir", "name: kv1\ndata_dir: /data"),
                 arguments("write one string, separated by commas", "listen-peer-urls: [http://10.30.0.11:2380]"),
                 arguments("a line that begins with `export`", "export ETCD_NAME=kv1"),
+                service(
+                        "2379 is the port for clients",
+                        "Environment=ETCD_LISTEN_PEER_URLS=http://10.30.0.11:2380"
+                                + " ETCD_LISTEN_CLIENT_URLS=http://10.30.0.11:2379"
+                                + " ETCD_ADVERTISE_CLIENT_URLS=http://10.30.0.11:2379"
+                                + " ETCD_INITIAL_ADVERTISE_PEER_URLS=http://10.30.0.11:2379"),
+                service(
+                        "counts them as one member",
+                        "Environment=ETCD_INITIAL_CLUSTER==http://10.30.0.11:2380,=http://10.30.0.12:2380"),
+                arguments("removes all other members", "# x\rETCD_FORCE_NEW_CLUSTER=1\r"),
+                arguments("write enabled", unitIn("variant: fcos\nversion: 1.5.0\nsystemd", "enable: true")),
+                arguments("write dropins", unitIn("variant: fcos\nversion: 1.5.0\nsystemd", "drop-ins: []")),
+                arguments("write drop-ins", unitIn("coreos", "dropins: []")),
+                arguments(
+                        "end in .conf", unitIn("systemd", "dropins: [{name: join, contents: \"[Service]\\nNice=1\"}]")),
+                arguments("Butane knows no key etcd", "variant: flatcar\nversion: 1.0.0\netcd: {name: kv1}"),
+                arguments(
+                        "write one string",
+                        "listen-client-urls: &urls http://10.30.0.11:2379\nadvertise-client-urls: [*urls]"),
                 arguments(":2: a tab", "etcd:\n\tname: kv1"),
                 arguments(":2: a no-break space", "etcd:\n\u00a0\u00a0name: kv1"),
                 arguments(":1: a Markdown code fence", "```yaml\netcd:\n  name: kv1\n```"));
+    }
+
+    private static String unitIn(String top, String key) {
+        return top + ": {units: [{name: etcd.service, " + key + "}]}";
+    }
+
+    @Test
+    void a_member_that_never_started_may_be_listed_without_a_name() {
+        assertThat(Folder.failures(
+                        said("[Service]\nEnvironment=ETCD_NAME=kv1 ETCD_INITIAL_CLUSTER=" + LIST.replace("kv2", ""))))
+                .isEmpty();
     }
 
     private static String pod(String flags) {

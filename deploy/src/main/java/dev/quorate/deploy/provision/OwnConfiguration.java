@@ -1,0 +1,125 @@
+package dev.quorate.deploy.provision;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.deploy.check.CheckLine;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The file after `--config-file`, as the flags that would do the same. etcd ignores an unknown key, and refuses a
+/// value of the wrong type.
+final class OwnConfiguration {
+    private static final List<String> TELLING =
+            List.of("data-dir", "listen-client-urls", "listen-peer-urls", "initial-cluster");
+    private static final List<String> LISTS = List.of("log-outputs", "cipher-suites");
+    private static final String OF_TLS =
+            "(peer-)?((client-)?(cert|key)-file|client-cert-auth|trusted-ca-file|auto-tls)";
+
+    private final String label;
+    private final List<String> command = new ArrayList<>(List.of("etcd"));
+    private final List<CheckLine> findings = new ArrayList<>();
+
+    OwnConfiguration(String label, JsonNode root) {
+        this.label = label;
+        root.forEachEntry(this::top);
+        if (has("listen-client-urls") && !has("advertise-client-urls")) {
+            findings.add(CheckLine.warn(
+                    label + ": without advertise-client-urls, etcd sends clients to http://localhost:2379",
+                    "set it to the URL at which clients reach this host"));
+            command.add("--advertise-client-urls=${default}");
+        }
+    }
+
+    static boolean isOne(JsonNode root) {
+        return root.propertyStream().anyMatch(key -> TELLING.contains(usual(key.getKey())));
+    }
+
+    List<String> command() {
+        return command;
+    }
+
+    List<CheckLine> findings() {
+        return findings;
+    }
+
+    private boolean has(String flag) {
+        return command.stream().anyMatch(word -> word.startsWith("--" + flag + "="));
+    }
+
+    private void top(String written, JsonNode value) {
+        var key = usual(written);
+        if (!written.equalsIgnoreCase(key)) {
+            findings.add(CheckLine.fail(label + ": etcd ignores the key " + written, "write " + key));
+        } else if (key.matches("(client|peer)-transport-security")) {
+            value.forEachEntry((inner, setting) -> setting(key.startsWith("peer") ? "peer-" : "", inner, setting));
+        } else if (key.matches(OF_TLS)) {
+            findings.add(CheckLine.warn(
+                    label + ": etcd ignores " + key + " at the top of the file",
+                    "write " + key.replaceFirst("^peer-", "") + " under "
+                            + (key.startsWith("peer-") ? "peer" : "client") + "-transport-security"));
+        } else {
+            setting("", key, value);
+        }
+    }
+
+    /// etcd also ignores a key that it has stopped supporting. That is harmful only for `discovery`.
+    private void setting(String prefix, String key, JsonNode value) {
+        var kind = FlagKind.of(prefix + key);
+        if (kind.isEmpty()) {
+            FlagKind.near(key)
+                    .ifPresent(meant -> findings.add(CheckLine.warn(
+                            label + ": etcd does not know the key " + key + " and starts without it",
+                            "write " + meant)));
+            return;
+        }
+        if (value.isNull()
+                || (!key.equals("discovery")
+                        && Arrays.stream(DroppedFlags.values()).anyMatch(dropped -> dropped.has(key)))) {
+            return;
+        }
+        var wrong = wrongType(key, kind.get(), value);
+        wrong.ifPresent(wanted -> findings.add(CheckLine.fail(
+                label + ": etcd refuses to start with "
+                        + (value.isArray() ? "a list" : value.isObject() ? "a mapping" : value.toString()) + " under "
+                        + key,
+                "write " + wanted)));
+        var text = value.isArray()
+                ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+                : value.isNumber() && kind.get() != FlagKind.TEXT
+                        ? value.bigIntegerValue().toString()
+                        : value.asText();
+        if (!text.isEmpty() && (wrong.isEmpty() || kind.get() == FlagKind.TEXT)) {
+            command.add("--" + prefix + key + "=" + text + (kind.get() == FlagKind.DURATION ? "ns" : ""));
+        }
+    }
+
+    /// Returns what to write instead.
+    private static Optional<String> wrongType(String key, FlagKind kind, JsonNode value) {
+        if (value.isTextual() && Settings.isOpen(value.asText())) {
+            return Optional.empty();
+        }
+        if (LISTS.contains(key)) {
+            return value.isArray() ? Optional.empty() : Optional.of("a list, as in [" + value.asText() + "]");
+        }
+        var whole = value.isNumber() && value.canConvertToExactIntegral();
+        return Optional.of(
+                        switch (kind) {
+                            case TEXT ->
+                                value.isContainerNode()
+                                        ? "one string, separated by commas"
+                                        : value.isTextual() ? "" : "it in quotes";
+                            case SWITCH -> value.isBoolean() ? "" : "true or false, without quotes";
+                            case COUNT, INTEGER -> whole ? "" : "a whole number, without quotes or a unit";
+                            case DURATION -> whole ? "" : "nanoseconds, as in 5000000000 for 5s";
+                        })
+                .filter(wanted -> !wanted.isEmpty());
+    }
+
+    private static String usual(String key) {
+        return key.replaceFirst("^(--|ETCD_)", "").replace('_', '-').toLowerCase(Locale.ROOT);
+    }
+}
