@@ -2,6 +2,8 @@ package dev.quorate.runbooks;
 
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.care.Defragment;
+import dev.quorate.runbooks.care.DefragmentMember;
+import dev.quorate.runbooks.care.FreeSpace;
 import dev.quorate.runbooks.care.RestartMember;
 import dev.quorate.runbooks.care.SaveBackup;
 import dev.quorate.runbooks.cure.FixOwner;
@@ -38,6 +40,8 @@ public final class Runbooks {
                 new RestartMember(),
                 new SaveBackup(),
                 new Defragment(),
+                new DefragmentMember(),
+                new FreeSpace(),
                 new StartMember(),
                 new MountDisk(),
                 new FixOwner(),

@@ -12,7 +12,6 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.rehearsal.SimulatedCluster.Size;
-import dev.quorate.runbooks.care.Defragment;
 import dev.quorate.runbooks.cure.FixPeerUrl;
 import dev.quorate.runbooks.grow.PromoteMember;
 import dev.quorate.runbooks.recover.RecoverCluster;
@@ -47,13 +46,10 @@ class CardsTest {
         ofMembership();
         ofDisasters();
         ofCures();
-
+        ofSpace();
         Golden.matches("cards", String.join("\n\n", cards));
-        // A defragmentation is only described, never planned.
-        assertThat(Runbooks.all())
-                .filteredOn(runbook -> !(runbook instanceof Defragment))
-                .extracting(Runbook::name)
-                .isSubsetOf(runbooks);
+
+        assertThat(Runbooks.all()).extracting(Runbook::name).isSubsetOf(runbooks);
     }
 
     private void ofMembership() throws InterruptedException {
@@ -127,6 +123,18 @@ class CardsTest {
                 new FixPeerUrl(),
                 "fix peer url of 10.0.1.2",
                 SceneFactory.OLD.of(3).member(2, astray));
+    }
+
+    private void ofSpace() throws InterruptedException {
+        for (var ask : List.of("defragment cluster", "defragment member 10.0.1.2", "free space")) {
+            try (var bot = new RehearsalBot(THREE)) {
+                bot.interceptor.showVitals();
+                bot.cluster
+                        .databases()
+                        .fill(300L << 20, ask.equals("free space") ? 1400L << 20 : 0, 400L << 20, 2L << 30);
+                add("a large database", bot, ask);
+            }
+        }
     }
 
     private void asked(Story story) throws InterruptedException {

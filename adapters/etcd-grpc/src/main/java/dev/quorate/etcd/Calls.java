@@ -6,6 +6,7 @@ import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import io.etcd.jetcd.api.AlarmMember;
+import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.Deadline;
 import io.grpc.StatusRuntimeException;
@@ -57,6 +58,11 @@ final class Calls {
                 case EtcdCall.Promote(var member) -> promote(member, session);
                 case EtcdCall.DisarmCorrupt _ -> disarm(Dialect::isCorrupt, " CORRUPT", via, within);
                 case EtcdCall.DisarmAlarms _ -> disarm(_ -> true, "", via, within);
+                case EtcdCall.DisarmNoSpace _ ->
+                    disarm(alarm -> alarm.getAlarm() == AlarmType.NOSPACE, " NOSPACE", via, within);
+                case EtcdCall.Compact(var revision) ->
+                    new SpaceCalls(dialer, session.login(), via, within).compact(revision);
+                case EtcdCall.Defragment _ -> new SpaceCalls(dialer, session.login(), via, within).defragment();
                 case EtcdCall.TryWrite _ -> tryWrite(session);
                 case EtcdCall.Save(var fileName) -> saver.save(fileName, session, via, within, transfer);
             };

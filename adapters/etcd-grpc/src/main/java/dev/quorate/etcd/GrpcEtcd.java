@@ -45,7 +45,8 @@ final class GrpcEtcd implements EtcdPort, AutoCloseable {
         history = new History(dialer, logins);
         storedList = new StoredList(dialer, logins);
         rootCheck = new RootCheck(dialer, logins);
-        vitalsCall = new VitalsCall(access, trust, rootCheck, calling, clock);
+        vitalsCall = new VitalsCall(
+                access, trust, rootCheck, new ContentsCall(dialer, logins, access.snapshotDirectory()), calling, clock);
         calls = new Calls(dialer, logins, new SnapshotSaver(snapshotDirectory, dialer, clock));
     }
 

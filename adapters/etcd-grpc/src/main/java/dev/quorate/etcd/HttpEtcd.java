@@ -91,7 +91,9 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
             case EtcdCall.TryWrite _ -> HttpReplies.foreign(via, "no leases");
             case EtcdCall.Promote _ -> HttpReplies.foreign(via, "no learners");
             case EtcdCall.MoveLeader _ -> HttpReplies.foreign(via, "no leadership transfer");
-            case EtcdCall.DisarmCorrupt _, EtcdCall.DisarmAlarms _ -> HttpReplies.foreign(via, "no alarms");
+            case EtcdCall.Compact _, EtcdCall.Defragment _ -> HttpReplies.foreign(via, "no database file");
+            case EtcdCall.DisarmCorrupt _, EtcdCall.DisarmAlarms _, EtcdCall.DisarmNoSpace _ ->
+                HttpReplies.foreign(via, "no alarms");
             case EtcdCall.Save _ -> HttpReplies.foreign(via, "no snapshots");
         };
     }

@@ -139,8 +139,7 @@ final class Replies {
             return new NotNow(via + " has too many requests at the moment.");
         }
         return failure.says("database space exceeded")
-                ? new Refused(
-                        "etcd's database is full (NOSPACE) and refuses changes; compact, defragment and disarm first.")
+                ? new Refused("etcd's database is full (NOSPACE) and refuses changes; ask `free space` first.")
                 : new Unknown("the answer was larger than this bot reads");
     }
 
@@ -152,6 +151,9 @@ final class Replies {
             case EtcdCall.Promote(var member) -> "Member " + member.hex();
             case EtcdCall.TryWrite _ -> "A lease";
             case EtcdCall.Add(var peerUrl, _) -> "A member at " + peerUrl;
+            case EtcdCall.DisarmNoSpace _ -> "The alarm NOSPACE";
+            case EtcdCall.Compact(var revision) -> "Revision " + revision;
+            case EtcdCall.Defragment _ -> "A defragmentation";
             case EtcdCall.DisarmAlarms _ -> "An alarm";
             case EtcdCall.DisarmCorrupt _ -> "The alarm CORRUPT";
             case EtcdCall.Save(var fileName) -> "A snapshot " + fileName;

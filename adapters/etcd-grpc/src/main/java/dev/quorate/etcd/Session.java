@@ -21,6 +21,9 @@ import java.util.concurrent.TimeoutException;
 final class Session implements AutoCloseable {
     private static final Duration GRACE = Duration.ofMillis(250);
 
+    /// A call that may take an hour must not wait as long for its login, and then be sent to a changed cluster.
+    private static final Duration LONGEST_LOGIN = Duration.ofSeconds(30);
+
     private final Client client;
     private final Deadline deadline;
     private final ClientInterceptor login;
@@ -36,7 +39,8 @@ final class Session implements AutoCloseable {
     /// Opens a session and logs in if needed. If this throws, nothing but the login was sent.
     static Session open(Dialer dialer, Logins logins, Url endpoint, Duration within) {
         var deadline = Deadline.after(within.toNanos(), TimeUnit.NANOSECONDS);
-        var login = logins.fresh(endpoint, within).onEachCall();
+        var login = logins.fresh(endpoint, within.compareTo(LONGEST_LOGIN) < 0 ? within : LONGEST_LOGIN)
+                .onEachCall();
         var detour = dialer.detour(endpoint, within);
         // The first interceptor is the last to see a call.
         var interceptors = List.of(into(detour), login, until(deadline));

@@ -1,6 +1,7 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -15,12 +16,17 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 
 /// Reads the parts of an endpoint's vitals side by side, each over a connection of its own.
-record VitalsCall(EtcdAccess access, Trust trust, RootCheck rootCheck, CallThreads calling, Clock clock) {
+record VitalsCall(
+        EtcdAccess access, Trust trust, RootCheck rootCheck, ContentsCall contents, CallThreads calling, Clock clock) {
 
     Vitals at(Url endpoint, Set<Vitals.Part> parts, Duration within) {
         var deadline = Waits.deadline(within);
         var metrics = begin(parts.contains(Vitals.Part.METRICS), () -> metrics(endpoint, within));
         var denial = begin(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.denial(endpoint, within));
+        var kubernetes = begin(parts.contains(Vitals.Part.KUBERNETES), () -> contents.hasKubernetes(endpoint, within));
+        var usage = begin(
+                parts.contains(Vitals.Part.USAGE),
+                () -> Optional.of(contents.usage(endpoint, within.minus(within.dividedBy(20)))));
         var own = OwnCertificates.read(access);
         var shakes = parts.contains(Vitals.Part.HANDSHAKE);
         var port = begin(shakes || parts.contains(Vitals.Part.CONNECTION), () -> {
@@ -29,10 +35,11 @@ record VitalsCall(EtcdAccess access, Trust trust, RootCheck rootCheck, CallThrea
             return Optional.of(shakes ? probe.handshake(own) : probe.connection());
         });
         return new Vitals(
-                own.credentials(),
-                result(port, deadline).orElseGet(Contact.Untried::new),
-                result(denial, deadline),
-                result(metrics, deadline).stream().toList());
+                        own.credentials(),
+                        result(port, deadline).orElseGet(Contact.Untried::new),
+                        result(denial, deadline),
+                        result(metrics, deadline).stream().toList())
+                .holding(new Contents(result(kubernetes, deadline), result(usage, deadline)));
     }
 
     /// etcd asks for no login here.

@@ -90,6 +90,11 @@ public sealed interface ClusterHealth permits Picture {
                     agreeing);
         }
 
+        /// Whether the alarm NOSPACE is raised.
+        public boolean isFull() {
+            return alarms.stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
+        }
+
         public boolean isCorrupt() {
             return alarms.stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT);
         }

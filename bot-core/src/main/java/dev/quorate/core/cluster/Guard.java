@@ -181,8 +181,7 @@ public final class Guard {
                                         ? "the whole cluster"
                                         : "member " + alarm.member().hex()) + ".",
                         alarm.kind() == Alarm.Kind.NOSPACE
-                                ? "Ask `defragment cluster` for the commands that make room and end with `etcdctl alarm"
-                                        + " disarm`. Then ask again."
+                                ? "Ask `free space` first. Then ask again."
                                 : whoIsRight(now)));
     }
 
@@ -221,11 +220,15 @@ public final class Guard {
         return change instanceof Change.AddLearner || change instanceof Change.AddVoter;
     }
 
-    /// Allows one membership change at a time: the member added last must have started before the next change.
+    /// Allows one membership change at a time: the member added last must have started before the next change. A
+    /// learner has no part in a move of the lead.
     private static Optional<Objection> membership(Change.Guarded change, ClusterHealth.Clear now, Url ours) {
         return heals(change, now)
                 ? Optional.empty()
-                : foreignLearner(now, ours).or(() -> unstarted(now)).or(() -> secondAdd(change, now));
+                : foreignLearner(now, ours)
+                        .filter(_ -> !(change instanceof Change.MoveLeader))
+                        .or(() -> unstarted(now))
+                        .or(() -> secondAdd(change, now));
     }
 
     /// Removing a learner, or a voter that never started, undoes a half-finished change. That holds no matter who

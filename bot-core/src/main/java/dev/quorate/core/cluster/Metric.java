@@ -5,6 +5,11 @@ public enum Metric {
     WAL_FSYNC("etcd_disk_wal_fsync_duration_seconds"),
     BACKEND_COMMIT("etcd_disk_backend_commit_duration_seconds"),
     DEFRAGMENTING("etcd_disk_defrag_inflight"),
+    DEFRAG_SECONDS("etcd_disk_backend_defrag_duration_seconds_sum"),
+    DEFRAGS("etcd_disk_backend_defrag_duration_seconds_count"),
+    /// Of all calls, only those for a snapshot are counted.
+    SNAPSHOTS_BEGUN("grpc_server_started_total"),
+    SNAPSHOTS_ENDED("grpc_server_handled_total"),
     ROUND_TRIP("etcd_network_peer_round_trip_time_seconds"),
     SEND_FAILURES("etcd_network_peer_sent_failures_total"),
     ACTIVE_PEERS("etcd_network_active_peers"),

@@ -34,13 +34,22 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     public static Optional<Metrics> parse(Instant at, String text) {
         var values = new HashMap<Series, Double>();
         text.lines()
-                .filter(line -> line.length() <= LONGEST_LINE && (line.startsWith("etcd_") || line.startsWith("proc")))
+                .filter(line -> line.length() <= LONGEST_LINE && isWanted(line))
                 .map(LINE::matcher)
                 .filter(line -> line.matches() && BY_NAME.containsKey(line.group(1)))
                 .limit(MOST_SERIES)
-                .forEach(line -> values.put(series(line), Double.parseDouble(line.group(4))));
+                .forEach(line -> values.merge(
+                        series(line),
+                        Double.parseDouble(line.group(4)),
+                        line.group(1).startsWith("grpc_") ? Double::sum : (_, later) -> later));
         return Optional.of(new Metrics(at, values))
                 .filter(read -> read.of(Metric.COMMITTED).isPresent());
+    }
+
+    private static boolean isWanted(String line) {
+        return line.startsWith("etcd_")
+                || line.startsWith("proc")
+                || (line.startsWith("grpc_") && line.contains("grpc_method=\"Snapshot\""));
     }
 
     private static Series series(MatchResult line) {

@@ -17,7 +17,8 @@ public record Vitals(
         Optional<Denial> denial,
         List<Metrics> samples,
         Contact peerPort,
-        boolean resampled) {
+        boolean resampled,
+        Contents contents) {
 
     public static final Vitals NONE = new Vitals(Credentials.NONE, new Contact.Untried(), Optional.empty(), List.of());
 
@@ -28,7 +29,11 @@ public record Vitals(
         /// CONNECTION, and what the port speaks and shows.
         HANDSHAKE,
         DENIAL,
-        METRICS
+        METRICS,
+        /// Whether Kubernetes keeps its data there.
+        KUBERNETES,
+        /// What fills the database. The member sends all of it for that.
+        USAGE
     }
 
     public enum Denial {
@@ -44,6 +49,25 @@ public record Vitals(
 
     public Vitals(Credentials credentials, Contact clientPort, Optional<Denial> denial, List<Metrics> samples) {
         this(credentials, clientPort, denial, samples, new Contact.Untried(), false);
+    }
+
+    public Vitals(
+            Credentials credentials,
+            Contact clientPort,
+            Optional<Denial> denial,
+            List<Metrics> samples,
+            Contact peerPort,
+            boolean resampled) {
+        this(credentials, clientPort, denial, samples, peerPort, resampled, Contents.UNKNOWN);
+    }
+
+    public Vitals holding(Contents found) {
+        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, found);
+    }
+
+    /// Replaces the samples, for a decision that must rest on the newest.
+    public Vitals sampled(List<Metrics> now) {
+        return new Vitals(credentials, clientPort, denial, now, peerPort, resampled, contents);
     }
 
     public Optional<Metrics> latest() {
@@ -68,7 +92,8 @@ public record Vitals(
     /// Takes from a later reading what that has found.
     public Vitals completedBy(Vitals later) {
         var port = later.clientPort instanceof Contact.Untried ? clientPort : later.clientPort;
-        return new Vitals(later.credentials, port, later.denial.or(() -> denial), samples, peerPort, resampled);
+        return new Vitals(
+                later.credentials, port, later.denial.or(() -> denial), samples, peerPort, resampled, contents);
     }
 
     public Vitals showingPeers(Contact peer) {
@@ -86,6 +111,6 @@ public record Vitals(
     }
 
     public Vitals sampledAgain(List<Metrics> all, Contact peer) {
-        return new Vitals(credentials, clientPort, denial, all, peer, true);
+        return new Vitals(credentials, clientPort, denial, all, peer, true, contents);
     }
 }

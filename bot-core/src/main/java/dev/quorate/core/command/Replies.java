@@ -90,10 +90,11 @@ record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
     }
 
     ParsedCommand compaction() {
-        return cannot(
-                "I do not compact, and I do not disarm alarms on request. If the database is full, I give you the"
-                        + " exact commands.",
-                Optional.empty());
+        return advice(
+                "`free space` compacts, defragments and disarms the alarm NOSPACE. I disarm no other alarm on request.",
+                "Say `" + here("free space") + "`, or `" + here("diagnose") + "` to see what is wrong.",
+                "free space",
+                "diagnose");
     }
 
     ParsedCommand advice(String why, String instead, String... commands) {

@@ -37,6 +37,7 @@ record Wishes(Sentence sentence, Replies replies) {
             new Rule(
                     "(?:take |start )?(?:etcd |db )?snapshot(?: take)?(?: on)?(?: etcd| db)?(?: first| before .*)?",
                     "save snapshot"),
+            new Rule("(?:take |start )?(?:etcd )?defrag " + HOST, "defragment member $1"),
             new Rule("(?:take |start )?(?:etcd )?defrag(?: (?:on|all|etcd|db|members?|@\\d+))*", "defragment cluster"));
 
     private record Rule(Pattern clause, String command) {

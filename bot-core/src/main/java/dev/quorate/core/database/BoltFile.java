@@ -3,6 +3,8 @@ package dev.quorate.core.database;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// A bolt file. Its first two pages are written alternately and point to everything else. The newer one with a valid
@@ -46,6 +48,22 @@ public final class BoltFile {
     public Optional<Bucket> bucket(String name) throws IOException {
         var entry = root.get(name);
         return entry.isPresent() ? Optional.of(Bucket.in(this, entry.get())) : Optional.empty();
+    }
+
+    List<Bucket> buckets() throws IOException {
+        var all = new ArrayList<Bucket>();
+        for (var entry : root.entries()) {
+            all.add(Bucket.in(this, entry));
+        }
+        return all;
+    }
+
+    int pageSize() {
+        return pageSize;
+    }
+
+    long pages() {
+        return bytes.size() / pageSize;
     }
 
     Page page(long id) throws IOException {

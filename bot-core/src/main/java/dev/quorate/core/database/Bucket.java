@@ -78,6 +78,36 @@ public final class Bucket {
         }
     }
 
+    interface Visitor {
+        void visit(BucketEntry entry) throws IOException;
+    }
+
+    /// Visits every entry, the last key first, and holds only the pages on the way to it.
+    void backward(Visitor visitor) throws IOException {
+        var _ = backward(root, 0, file.pages(), Optional.of(visitor));
+    }
+
+    /// Counts the pages that the bucket takes. An inline bucket takes none.
+    long pages() throws IOException {
+        return root.start() % file.pageSize() == 0 ? backward(root, 0, file.pages(), Optional.empty()) : 0;
+    }
+
+    /// Returns the pages that it has read. A file whose branches share pages runs out of `budget`.
+    private long backward(Page page, int depth, long budget, Optional<Visitor> visitor) throws IOException {
+        var pages = page.pages();
+        if (depth > DEEPEST || pages > budget) {
+            throw new Damage("its pages are no tree");
+        }
+        for (var number = page.count() - 1; number >= 0; number--) {
+            if (!page.leaf()) {
+                pages += backward(file.page(page.below(number)), depth + 1, budget - pages, visitor);
+            } else if (visitor.isPresent()) {
+                visitor.get().visit(page.entry(number));
+            }
+        }
+        return pages;
+    }
+
     private interface Choice {
         int in(Page branch) throws IOException;
     }

@@ -26,6 +26,16 @@ public final class BucketEntry {
         return window.at(start, (int) Math.min(atMost, length));
     }
 
+    /// Up to `atMost` bytes of the value, from `offset` on.
+    ByteBuffer value(long offset, int atMost) throws IOException {
+        return window.at(start + Math.min(offset, length), Math.clamp(length - offset, 0, atMost));
+    }
+
+    /// The bytes that it takes in its page.
+    long bytes() {
+        return Page.ELEMENT + key.length + length;
+    }
+
     /// Returns the page stored inline in a small bucket's value, after the bucket's header.
     Page inline(int offset) throws IOException {
         return Page.at(window, start + offset);

@@ -124,13 +124,13 @@ public final class EtcdDatabase {
         return start < PEER_URL.length() || end < 0 ? "" : json.substring(start, end);
     }
 
-    private static long number(Bucket bucket, String name) throws IOException {
+    static long number(Bucket bucket, String name) throws IOException {
         var entry = bucket.get(name);
         return entry.isPresent() ? first(entry.get().value(Long.BYTES)) : 0;
     }
 
     /// etcd's own numbers are big-endian on every machine.
-    private static long first(ByteBuffer bytes) throws IOException {
+    static long first(ByteBuffer bytes) throws IOException {
         if (bytes.remaining() < Long.BYTES) {
             throw new Damage("a number in it is too short");
         }

@@ -11,7 +11,7 @@ import java.util.Arrays;
 /// its element (bbolt's page.go).
 record Page(Window window, long start, boolean leaf, int count) {
     static final int HEADER = 16;
-    private static final int ELEMENT = 16;
+    static final int ELEMENT = 16;
     private static final int BRANCH = 1;
     private static final int LEAF = 2;
 
@@ -52,6 +52,11 @@ record Page(Window window, long start, boolean leaf, int count) {
             number--;
         }
         return number;
+    }
+
+    /// How many pages it takes: a long value continues on the following ones.
+    long pages() throws IOException {
+        return 1 + Integer.toUnsignedLong(window.at(start, HEADER).getInt(12));
     }
 
     private long element(int number) {

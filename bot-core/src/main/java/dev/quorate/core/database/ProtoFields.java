@@ -67,7 +67,7 @@ public record ProtoFields(Map<Integer, Long> numbers, Map<Integer, ByteBuffer> p
         return true;
     }
 
-    private static long varint(ByteBuffer bytes) {
+    static long varint(ByteBuffer bytes) {
         var value = 0L;
         for (var shift = 0; shift < Long.SIZE; shift += 7) {
             var next = bytes.get();

@@ -11,6 +11,7 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ final class Backlog implements Detector {
     static final Code DEFRAGMENTING = new Code(
             "defragmenting",
             Layer.LOAD,
-            Severity.WARNING,
+            Severity.NOTE,
             "One member does not answer, and the others do not miss it.",
             "It is being defragmented.",
             "Wait. Do not restart it.");
@@ -44,6 +45,9 @@ final class Backlog implements Detector {
     private static final Pattern ENDS = Pattern.compile(
             "finished defragment|failed to defragment|\"msg\":\"defragmented\"|starting an etcd server|etcd Version: ");
     private static final Duration LONGEST_DEFRAG = Duration.ofHours(1);
+
+    /// Enough for the largest database on a slow disk.
+    private static final Duration STUCK = Duration.ofMinutes(15);
 
     /// At this backlog etcd refuses requests.
     private static final int REFUSING = 5000;
@@ -69,10 +73,14 @@ final class Backlog implements Detector {
         var underWay = member.now(Metric.DEFRAGMENTING)
                 .map(flag -> flag > 0)
                 .orElse(open && member.runs() && !member.serves());
+        var isStuck = open && log.getLast().at().plus(STUCK).isBefore(member.hostTime());
         return Optional.of(member)
                 .filter(_ -> underWay)
                 .map(_ -> DEFRAGMENTING
-                        .on(member.host(), member.host() + " is being defragmented.")
+                        .on(
+                                member.host(),
+                                member.host() + " is being defragmented" + (isStuck ? ", for too long." : "."))
+                        .as(isStuck ? Severity.WARNING : Severity.NOTE)
                         .shownBy(
                                 open
                                         ? Clue.logged(log.getLast())
@@ -81,6 +89,17 @@ final class Backlog implements Detector {
                         .curedBy(new Cure.ByHand(
                                 "Wait: it takes some seconds for a GB on a quick disk. Do not restart it, and"
                                         + " defragment no other member meanwhile.")));
+    }
+
+    /// Whether the finding only describes the silence of a member that one of `all` shows to be defragmenting.
+    static boolean isPartOfPause(Finding finding, List<Finding> all) {
+        return !finding.code().equals(DEFRAGMENTING)
+                && switch (finding.layer()) {
+                    case BOT, LOAD, PROCESS, UNKNOWN -> true;
+                    case HOST, DATA, CLUSTER -> false;
+                }
+                && finding.subject() instanceof Subject.Host(var host)
+                && all.stream().anyMatch(other -> other.code().equals(DEFRAGMENTING) && other.isOn(host));
     }
 
     private static long unapplied(Metrics sample) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -11,10 +12,7 @@ public final class Figures {
     private Figures() {}
 
     public static String bytes(long bytes) {
-        if (bytes >= 1L << 30) {
-            return String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30));
-        }
-        return bytes >= 1L << 20 ? Math.round(bytes / (double) (1L << 20)) + " MiB" : (bytes >> 10) + " KiB";
+        return Amounts.bytes(bytes);
     }
 
     static String count(long count) {

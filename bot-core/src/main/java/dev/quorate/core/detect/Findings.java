@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
@@ -8,6 +9,7 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +38,9 @@ public final class Findings {
     public static List<Finding> in(ClusterState seen) {
         var found = new ArrayList<>(Detectors.in(seen));
         found.addAll(new Unexplained(seen, List.copyOf(found)).findings());
-        var quorum = new LostQuorum(seen, List.copyOf(found)).finding();
+        var all = List.copyOf(found);
+        found.removeIf(finding -> Backlog.isPartOfPause(finding, all));
+        var quorum = new LostQuorum(seen, List.copyOf(found)).finding().filter(_ -> !isPaused(seen, all));
         quorum.ifPresent(found::add);
         var weighed = seen.exam().underWay().map(run -> beside(run, found)).orElse(found);
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
@@ -58,6 +62,21 @@ public final class Findings {
                 && clear.alarms().isEmpty()
                 && clear.learners().isEmpty()
                 && findings.stream().noneMatch(Finding::matters);
+    }
+
+    /// Returns the hosts whose members are being defragmented.
+    public static List<Address> defragmenting(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.code().equals(Backlog.DEFRAGMENTING))
+                .flatMap(finding ->
+                        finding.subject() instanceof Subject.Host(var host) ? Stream.of(host) : Stream.empty())
+                .toList();
+    }
+
+    /// Whether nobody serves only because a majority is being defragmented, as a lone member is.
+    public static boolean isPaused(ClusterState seen, List<Finding> findings) {
+        return seen.health() instanceof ClusterHealth.NoQuorum
+                && 2 * defragmenting(findings).size() > seen.endpoints().size();
     }
 
     /// Whether nothing else should be done before this finding is dealt with.

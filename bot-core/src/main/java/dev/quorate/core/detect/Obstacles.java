@@ -14,6 +14,20 @@ public final class Obstacles {
 
     /// What keeps etcd from working on this host would stop a new member too, after the old one is gone.
     public static Optional<Finding> on(Address host, ClusterState seen) {
+        return defragmenting(host, seen).or(() -> onHost(host, seen));
+    }
+
+    /// A member that is silent for this reason is not dead, and comes back by itself.
+    public static Optional<Finding> defragmenting(Address host, ClusterState seen) {
+        return new Backlog()
+                .in(seen).stream()
+                        .filter(finding -> finding.isOn(host)
+                                && finding.code().equals(Backlog.DEFRAGMENTING)
+                                && !finding.matters())
+                        .findFirst();
+    }
+
+    private static Optional<Finding> onHost(Address host, ClusterState seen) {
         return Detectors.in(seen).stream()
                 .filter(finding -> finding.isOn(host)
                         && finding.layer() == Layer.HOST

@@ -3,9 +3,8 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Metric;
-import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -13,7 +12,6 @@ import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
-import dev.quorate.core.plan.FreeingSpace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,14 +25,14 @@ final class Quota implements Detector {
             Severity.CRITICAL,
             "Writes fail with `database space exceeded`, and the alarm NOSPACE is raised.",
             "A database has reached its quota.",
-            "Compact, defragment each member with the leader last, and disarm the alarm.");
+            "`free space`. If live keys fill the quota, `space` shows which.");
     static final Code NEAR = new Code(
             "quota-near",
             Layer.CLUSTER,
             Severity.WARNING,
             "None yet.",
             "A database has reached 80% of its quota.",
-            "Defragment if much of the file is free; otherwise compact first, or raise the quota.");
+            "`defragment cluster` if much of the file is free; otherwise `free space`, or raise the quota.");
     static final Code UNCOMPACTED = new Code(
             "never-compacted",
             Layer.CLUSTER,
@@ -48,7 +46,11 @@ final class Quota implements Detector {
             Severity.NOTE,
             "The database file is much larger than its data.",
             "Compaction has freed pages, and only defragmentation shrinks the file.",
-            "None is needed, because etcd uses free pages again. Defragment to get the disk space back.");
+            "None is needed, because etcd uses free pages again. `defragment cluster` gives the disk space back.");
+
+    private static final Cure FREE_SPACE = new Cure.Command(
+            "Compact, defragment one member at a time, and disarm the alarm if it is raised.", "free space");
+    private static final Cure DEFRAGMENT = new Cure.Command("Defragment one member at a time.", "defragment cluster");
 
     private static final double NEARLY = 0.8;
     private static final long WORTH_FREEING = 100L << 20;
@@ -71,11 +73,11 @@ final class Quota implements Detector {
                 .flatMap(member -> member.status().map(status -> new Database(member, status)).stream())
                 .max(Comparator.comparingDouble(Database::filled).thenComparingLong(Database::bytes))
                 .orElseThrow();
-        var space = new FreeingSpace(seen, health);
-        var size = FreeingSpace.in(seen)
-                .map(_ -> exceeded(fullest, space))
-                .or(() -> near(fullest, space))
-                .or(() -> freePages(fullest, space));
+        // `defragment cluster` declines where no member can be spared.
+        var shrinking = health.quorum().failureTolerance() > 0 ? DEFRAGMENT : FREE_SPACE;
+        var size = health.isFull()
+                ? Optional.of(exceeded(fullest))
+                : near(fullest, shrinking).or(() -> freePages(fullest, shrinking));
         var pressing = size.filter(Finding::matters).isPresent();
         var history = uncompacted(fullest, pressing);
         // Freed space fills up again unless the cause goes too, and people follow the cures of the first finding.
@@ -112,14 +114,14 @@ final class Quota implements Detector {
         }
     }
 
-    private static Finding exceeded(Database fullest, FreeingSpace space) {
+    private static Finding exceeded(Database fullest) {
         return EXCEEDED.inCluster("A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.clue())
                 .meaning("etcd refuses writes. Reads and deletes still work, and no member needs a replacement.")
-                .curedBy(compacting(space));
+                .curedBy(FREE_SPACE);
     }
 
-    private static Optional<Finding> near(Database fullest, FreeingSpace space) {
+    private static Optional<Finding> near(Database fullest, Cure shrinking) {
         if (fullest.filled() < NEARLY) {
             return Optional.empty();
         }
@@ -127,10 +129,10 @@ final class Quota implements Detector {
                         + (int) (100 * fullest.filled()) + "% of its quota.")
                 .shownBy(fullest.clue())
                 .meaning("At 100% etcd refuses all writes.")
-                .curedBy(4 * fullest.free() > fullest.bytes() ? defragmenting(space) : compacting(space)));
+                .curedBy(4 * fullest.free() > fullest.bytes() ? shrinking : FREE_SPACE));
     }
 
-    private static Optional<Finding> freePages(Database fullest, FreeingSpace space) {
+    private static Optional<Finding> freePages(Database fullest, Cure shrinking) {
         if (fullest.free() < WORTH_FREEING || 2 * fullest.free() < fullest.bytes()) {
             return Optional.empty();
         }
@@ -138,7 +140,7 @@ final class Quota implements Detector {
                 .inCluster("The database of " + fullest.member().host() + " is mostly free pages.")
                 .shownBy(fullest.clue())
                 .meaning("That does no harm: etcd uses them again. Defragment only if you need the disk space.")
-                .curedBy(defragmenting(space)));
+                .curedBy(shrinking));
     }
 
     private static Optional<Finding> uncompacted(Database fullest, boolean pressing) {
@@ -148,13 +150,13 @@ final class Quota implements Detector {
         if (compacted.isEmpty()
                 || keys.isEmpty()
                 || (!pressing && fullest.filled() < 0.25)
-                || compactsItself(member.seen())) {
+                || Refilling.retention(member.seen()).isPresent()) {
             return Optional.empty();
         }
         var never = compacted.get() <= 0;
         var kept = member.now(Metric.REVISION).orElse(0L) - Math.max(1, compacted.get());
         // Kubernetes compacts from outside, and no setting of etcd shows that.
-        var kubernetes = member.unit().filter(HostView.UnitFacts::isPod).isPresent();
+        var kubernetes = MemberDatabase.servesKubernetes(member.seen()).orElse(false);
         if (never ? kept <= keys.get() : kubernetes || kept < LONG_HISTORY * keys.get()) {
             return Optional.empty();
         }
@@ -172,42 +174,11 @@ final class Quota implements Detector {
                         kubernetes
                                 ? "kube-apiserver should compact every 5 minutes. See that its"
                                         + " --etcd-compaction-interval is not 0."
-                                : "To keep the database small, set " + member.setting("auto-compaction-retention")
-                                        + " to 1h on every member, and restart one after the other. Clients can then"
-                                        + " read and watch one hour back.")));
-    }
-
-    private static boolean compactsItself(ClusterState seen) {
-        return seen.hosts().stream()
-                .flatMap(host -> host.unit().stream())
-                .flatMap(unit -> unit.setting("ETCD_AUTO_COMPACTION_RETENTION").stream())
-                .anyMatch(retention -> retention.matches(".*[1-9].*"));
-    }
-
-    private static Cure compacting(FreeingSpace space) {
-        return new Cure.ByHand(
-                "To free space, compact and then defragment. Compaction forgets old revisions, so a client that"
-                        + " watches from one of them has to start over. "
-                        + pause(space) + where(space),
-                space.commands());
-    }
-
-    private static Cure defragmenting(FreeingSpace space) {
-        return new Cure.ByHand("Defragment the members. " + pause(space) + where(space), space.defragmenting());
-    }
-
-    private static String where(FreeingSpace space) {
-        return " Run these on " + space.place() + " as root, one line after the other:";
-    }
-
-    private static String pause(FreeingSpace space) {
-        var warnings = VersionEffect.warnings(space.health().versions(), VersionEffect.Moment.DEFRAGMENTING);
-        return "Each defrag blocks its member, some seconds for a GB."
-                + (warnings.isBlank() ? "" : "\n" + warnings.strip());
+                                : Refilling.autoCompaction(member))));
     }
 
     private static Cure larger(Database fullest) {
-        return new Cure.ByHand("If that frees too little, delete keys, or raise "
+        return new Cure.ByHand("If that frees too little, `space` shows what fills the database. Delete keys, or raise "
                 + fullest.member().setting("quota-backend-bytes")
                 + " on every member and restart one after the other.");
     }

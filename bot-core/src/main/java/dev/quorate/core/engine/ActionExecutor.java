@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Effects;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort.Acted;
@@ -76,7 +77,10 @@ final class ActionExecutor {
                                 .call(
                                         found.call(),
                                         found.via(),
-                                        ElectionTimeout.on(seen.hosts()).forCall()))
+                                        action.effects().pace() == Effects.Pace.PROMPT
+                                                ? ElectionTimeout.on(seen.hosts())
+                                                        .forCall()
+                                                : deadline))
                 .orElseGet(() -> new Outcome.Refused("the member or the leader is missing"));
     }
 }

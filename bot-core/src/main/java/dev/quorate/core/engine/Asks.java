@@ -13,6 +13,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.AsideCopies;
+import dev.quorate.core.observe.DatabaseLook;
 import dev.quorate.core.observe.Hashes;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.RestoreTools;
@@ -151,7 +152,10 @@ final class Asks {
                 wanted.reason(),
                 asker);
         var hashed = new Hashes(queue.cluster(), parts.clock())
-                .before(runbook, new AsideCopies(queue.cluster().hosts()).in(remembered));
+                .before(
+                        runbook,
+                        new AsideCopies(queue.cluster().hosts())
+                                .in(new DatabaseLook(queue.cluster()).before(runbook, remembered)));
         var planned = AnotherCluster.unlessForAnother(
                 new RestoreTools(queue.cluster().hosts()).plan(look -> runbook.plan(ask, look), hashed), remembered);
         var tried = planned instanceof Plan plan

@@ -45,6 +45,9 @@ record Calls(EtcdCall call, Url via) {
             case Action.AddVoter(var url) -> Optional.of(new EtcdCall.Add(url, false));
             case Action.UpdatePeerUrl(var id, var url) -> Optional.of(new EtcdCall.Update(id, url));
             case Action.DisarmAlarms _ -> Optional.of(new EtcdCall.DisarmAlarms());
+            case Action.DisarmNoSpace _ -> Optional.of(new EtcdCall.DisarmNoSpace());
+            case Action.Compact(_, var revision) -> Optional.of(new EtcdCall.Compact(revision));
+            case Action.Defragment _ -> Optional.of(new EtcdCall.Defragment());
             case Action.DisarmCorrupt _ -> Optional.of(new EtcdCall.DisarmCorrupt());
             case Action.Promote(var url) -> id(url, health).map(EtcdCall.Promote::new);
             case Action.RemoveAdded(var url) -> id(url, health).map(EtcdCall.Remove::new);

@@ -2,6 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// One step of a plan, forward or back: its actions, its proof, and the guards' verdict on it. Pure.
@@ -52,9 +54,20 @@ record StepAttempt(Plan plan, Mark mark) {
                 : List.of(step().action());
     }
 
-    /// Returns the actions to execute now. On the way back they depend on the look.
+    /// Returns the actions to execute now. On the way back, and for a defragmentation, they depend on the look.
     List<Action> actions(ClusterState seen) {
-        return mark.isBack() && step().undo() instanceof Undo.By undo ? undo.actionsIn(seen) : actions();
+        return mark.isBack() && step().undo() instanceof Undo.By undo
+                ? undo.actionsIn(seen)
+                : defragments().map(one -> one.actionsIn(seen)).orElseGet(this::actions);
+    }
+
+    private Optional<Action.Defragment> defragments() {
+        return action().as(Action.Defragment.class).filter(_ -> !mark.isBack());
+    }
+
+    /// Whether a member answers nothing while the action lasts, however long we have waited for it.
+    boolean blocks() {
+        return effects().pace() == Effects.Pace.BLOCKS_MEMBER;
     }
 
     /// Checks whether this undo restarts a stopped member, which needs a look at that member's data.
@@ -73,9 +86,18 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Whether it is done. A proof counts only from the cluster that was approved.
     Verdict proof(ClusterState seen) {
+        return fromApproved(seen, proof()::on);
+    }
+
+    /// Whether it is done, after the action has reported success.
+    Verdict confirmedProof(ClusterState seen) {
+        return fromApproved(seen, proof()::onceConfirmed);
+    }
+
+    private Verdict fromApproved(ClusterState seen, Function<ClusterState, Verdict> check) {
         return seen.health() instanceof ClusterHealth.Clear clear && !isApproved(clear.id())
                 ? Verdict.never("the endpoints answer as cluster " + clear.id() + " now, not as " + plan.clusterId())
-                : proof().on(seen);
+                : check.apply(seen);
     }
 
     /// A recovery may begin by stopping members that answer under another id than the one whose data it brings back.
@@ -101,7 +123,10 @@ record StepAttempt(Plan plan, Mark mark) {
             return Optional.empty();
         }
         return seen.health() instanceof ClusterHealth.Clear health
-                ? Guard.objection(Calls.change(action(), health), health.disarmed(Alarm.Kind.NOSPACE), ours(health))
+                ? Guard.objection(
+                                Calls.change(actions(seen).getFirst(), health),
+                                health.disarmed(Alarm.Kind.NOSPACE),
+                                ours(health))
                         .map(objection -> withoutStop(objection.why()))
                 : Optional.of("I cannot see the cluster clearly right now");
     }
@@ -182,7 +207,13 @@ record StepAttempt(Plan plan, Mark mark) {
         return effects()
                 .host()
                 .map(host -> seen.facts(host).isPresent())
-                .orElseGet(() -> seen.health() instanceof ClusterHealth.Clear);
+                .orElseGet(() -> seen.health() instanceof ClusterHealth.Clear health
+                        && defragments().stream().allMatch(one -> isIdle(one, seen, health)));
+    }
+
+    private static boolean isIdle(Action.Defragment one, ClusterState seen, ClusterHealth.Clear health) {
+        return health.member(one.member()).filter(health::healthy).isPresent()
+                && !BlockedMember.endpoints(seen).contains(one.endpoint());
     }
 
     /// Reports that the unit was started, although the proof is still missing: a started unit does not mean that its

@@ -18,6 +18,7 @@ import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.Drift;
+import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.Reboot;
@@ -34,12 +35,18 @@ import java.util.stream.Stream;
 final class StepRunner implements AutoCloseable {
     /// How long the check before a step may take to become true.
     private static final Duration BEFORE = Duration.ofSeconds(10);
+    /// The same before a member is blocked: somebody's own defragmentation, or a snapshot, has to end first.
+    private static final Duration BEFORE_BLOCKING = Duration.ofMinutes(5);
+
     /// How long to investigate an unknown outcome before asking a person.
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /// How often to try a step whose action had an unknown outcome and is proven not to have happened. Repeating does
     /// not fix something that fails the same way each time.
     private static final int TRIES = 3;
+
+    /// How often a wait for a blocked member reports that its reason has changed.
+    private static final int MOST_TOLD = 5;
 
     /// The delays after each "not now" from etcd: 18 s in all. The usual cause is that a peer must be connected for
     /// five seconds before etcd allows an add. Each second here is noticeable in every recovery.
@@ -106,7 +113,8 @@ final class StepRunner implements AutoCloseable {
                     || refused(progress, attempt.mark(), objection.get(), false);
         }
         if (!attempt.mark().isBack() && Reboot.beforeNext(progress, seen) instanceof Verdict.Not(var why, var never)) {
-            return (never ? hasRebooted() : pauseForRetry(seen)) || refused(progress, attempt.mark(), why, never);
+            return (never ? hasRebooted() : pauseForRetry(attempt, why, seen))
+                    || refused(progress, attempt.mark(), why, never);
         }
         if (trials.isDue(progress, attempt.mark())) {
             return tryNeeds(progress, attempt.mark(), seen);
@@ -125,8 +133,11 @@ final class StepRunner implements AutoCloseable {
 
     /// Pauses so that the run loop retries with a new look at all objections to the step. Returns false once the time
     /// for that is up.
-    private boolean pauseForRetry(ClusterState seen) throws InterruptedException {
-        var wait = unready.orElseGet(() -> new Polling(clock, BEFORE));
+    private boolean pauseForRetry(StepAttempt attempt, String why, ClusterState seen) throws InterruptedException {
+        if (attempt.blocks() && unready.isEmpty()) {
+            tell(attempt.mark(), "waiting up to " + BEFORE_BLOCKING.toSeconds() + " s: " + why);
+        }
+        var wait = unready.orElseGet(() -> new Polling(clock, attempt.blocks() ? BEFORE_BLOCKING : BEFORE));
         unready = Optional.of(wait);
         if (!wait.more()) {
             return waitsForReturn(seen);
@@ -192,7 +203,7 @@ final class StepRunner implements AutoCloseable {
             var wait = begun.orElseGet(() -> new StepTimeout(step, seen, clock, how -> tell(mark, how)));
             begun = Optional.of(wait);
             hostLog.flush(mark);
-            switch (attempt.proof(seen)) {
+            switch (attempt.confirmedProof(seen)) {
                 case Verdict.Holds(var words) -> {
                     return verified(mark, words, seen, false);
                 }
@@ -223,9 +234,11 @@ final class StepRunner implements AutoCloseable {
     /// Finds out what happened to an intended action with an unknown outcome. Only looks.
     boolean findOut(Mark mark) throws InterruptedException {
         var attempt = moveTo(mark);
-        var wait = new Polling(clock, TIMEOUT);
+        var wait = new Polling(
+                clock, attempt.blocks() ? Duration.ofSeconds(attempt.step().waitSeconds()) : TIMEOUT);
         var since = clock.elapsed();
         Optional<Duration> clearSince = Optional.empty();
+        var told = 0;
         while (true) {
             var seen = looks.waiting(since);
             switch (attempt.proof(seen)) {
@@ -251,7 +264,13 @@ final class StepRunner implements AutoCloseable {
                     if (goingDown.getAsBoolean()) {
                         return true;
                     }
-                    if (!comeback.lasts(progress, seen) && !wait.more()) {
+                    if (attempt.blocks()
+                            && !why.equals(progress.last())
+                            && !attempt.canBeSeen(seen)
+                            && ++told <= MOST_TOLD) {
+                        tell(mark, why);
+                    }
+                    if ((attempt.blocks() || !comeback.lasts(progress, seen)) && !wait.more()) {
                         return halts.needsPerson("I cannot tell whether " + mark + " happened: " + why + ".");
                     }
                 }
@@ -264,11 +283,26 @@ final class StepRunner implements AutoCloseable {
     /// Retries a few times. Then a person decides, and is shown the last answer.
     private boolean notDone(Mark mark, String why) {
         var progress = ledger.progress(run);
+        if (new StepAttempt(plan, mark).blocks() && brokeOff()) {
+            return go(new RunEvent.Failed(
+                    mark,
+                    "the defragmentation broke off: " + why + ". Read etcd's log there before you `retry`",
+                    false));
+        }
         if (progress.misses() + 1 < TRIES) {
             return go(new RunEvent.NotDone(mark, why));
         }
         var answered = progress.phase() == Progress.Phase.UNKNOWN ? "; last answer: " + progress.last() : "";
         return go(new RunEvent.Failed(mark, "it had no effect in " + TRIES + " tries: " + why + answered, false));
+    }
+
+    /// Whether our call went out and got no result, and nobody has asked for another since. It may be what has killed
+    /// the member, so it is not repeated unasked.
+    private boolean brokeOff() {
+        return ledger.journal().entries(run).reversed().stream()
+                .map(Entry::event)
+                .takeWhile(event -> !(event instanceof RunEvent.Intended || event instanceof RunEvent.RetryAsked))
+                .anyMatch(RunEvent.Unknown.class::isInstance);
     }
 
     private void tell(Mark mark, String how) {

@@ -18,6 +18,9 @@ public record Phase(String name, Optional<String> host, int first, int last) {
         HAND_OVER("Hand over"),
         STOP("Stop"),
         REPAIR("Repair"),
+        COMPACT("Drop history"),
+        DEFRAGMENT("Shrink"),
+        DISARM("Disarm"),
         TAKE_OUT("Take out"),
         ALONE("Start alone"),
         RESTORE("Restore"),
@@ -106,6 +109,9 @@ public record Phase(String name, Optional<String> host, int first, int last) {
         var going = now.filter(aim -> aim.host().equals(step.host()));
         return switch (step.part()) {
             case BACK_UP -> new Aim(Purpose.BACK_UP);
+            case COMPACT -> new Aim(Purpose.COMPACT);
+            case DEFRAGMENT -> new Aim(Purpose.DEFRAGMENT);
+            case DISARM -> new Aim(Purpose.DISARM);
             case REPAIR -> new Aim(Purpose.REPAIR);
             case RESTORE -> new Aim(Purpose.RESTORE);
             case TAKE_OUT -> new Aim(Purpose.TAKE_OUT, step.host());

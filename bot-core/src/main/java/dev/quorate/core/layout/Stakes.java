@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Forecast;
@@ -60,7 +61,7 @@ record Stakes(Plan plan) {
 
     /// Returns everything else that an approver risks, the worst first.
     String risk() {
-        return Stream.of(data(), Optional.of(undoing()), outage(), window())
+        return Stream.of(data(), Optional.of(undoing()), outage(), pauses(), window())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
     }
@@ -90,6 +91,7 @@ record Stakes(Plan plan) {
         return switch (step.action()) {
             case Action.RemoveMember _ -> Optional.of("remove member " + host);
             case Action.Promote _, Action.AddVoter _ -> Optional.of("make " + host + " a voter");
+            case Action.Compact _ -> Optional.of("drop the history of the keys");
             case Action.StartAlone _ -> Optional.of("start " + host + " as the only member");
             default ->
                 Optional.of(plan.makesItAnew() ? "start the restored cluster" : step.title())
@@ -104,7 +106,10 @@ record Stakes(Plan plan) {
 
     private Optional<String> data() {
         if (loss("").isEmpty()) {
-            return Optional.of("The cluster keeps its data.");
+            return Optional.of(
+                    plan.actions(Action.Compact.class).findAny().isPresent()
+                            ? "Every key keeps its value."
+                            : "The cluster keeps its data.");
         }
         if (plan.risk() != Risk.DISASTER || !plan.start().quorum().holds()) {
             return Optional.empty();
@@ -150,6 +155,16 @@ record Stakes(Plan plan) {
                                 .findFirst()
                                 .map(back -> " to " + back.step() + ".")
                                 .orElse(" on."));
+    }
+
+    private Optional<String> pauses() {
+        var who = plan.actions(Action.Defragment.class).count() == 1
+                ? "The member answers"
+                : "One member at a time answers";
+        return plan.actions(Action.Defragment.class)
+                .map(Action.Defragment::foretoldMillis)
+                .max(Long::compare)
+                .map(millis -> who + " no client for about " + Amounts.seconds(Duration.ofMillis(millis)) + ".");
     }
 
     private Optional<String> window() {

@@ -8,6 +8,7 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
+import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import java.util.Optional;
 /// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its proof, so
@@ -25,6 +26,9 @@ record StepLabel(String words, Part part, Optional<String> host) {
         RESTORE,
         HAND_OVER,
         REPAIR,
+        COMPACT,
+        DEFRAGMENT,
+        DISARM,
         STOP,
         PREPARE,
         START,
@@ -53,6 +57,10 @@ record StepLabel(String words, Part part, Optional<String> host) {
             case Action.UpdatePeerUrl update -> at(update.peerUrl().host(), "Set its peer URL", Part.TIDY);
             case Action.DisarmCorrupt _ -> anywhere("Clear the alarm CORRUPT", Part.TIDY);
             case Action.DisarmAlarms _ -> anywhere("Clear the alarms", Part.TIDY);
+            case Action.DisarmNoSpace _ -> anywhere("Clear the alarm NOSPACE", Part.DISARM);
+            case Action.Compact compact ->
+                anywhere("Compact " + compact.endpoint().host(), Part.COMPACT);
+            case Action.Defragment one -> anywhere("Defragment " + where(plan, one.member()), Part.DEFRAGMENT);
             case Action.Fence on -> at(on, "Stop " + program(on.unit()), Part.STOP);
             case Action.StopMember on -> at(on, "Stop " + program(on.unit()), Part.STOP);
             case Action.Disable on -> at(on, "Disable at boot", Part.STOP);
@@ -85,7 +93,7 @@ record StepLabel(String words, Part part, Optional<String> host) {
             case ClusterCheck.CaughtUp _ -> anywhere("Catch up", Part.LOOK);
             case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _ -> anywhere("Check health", Part.LOOK);
             case ClusterCheck.StandsAlone _ -> anywhere("Check that it is alone", Part.LOOK);
-            case DataCheck.WritesAlone _ -> anywhere("Try a write", Part.LOOK);
+            case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> anywhere("Try a write", Part.LOOK);
             case DataCheck.SameData _ -> anywhere("Compare all members' data", Part.LOOK);
             case HostCheck.RestartsFromLog check -> at(check.host().value(), "Check the next restart", Part.LOOK);
             default -> anywhere(step.title(), Part.LOOK);

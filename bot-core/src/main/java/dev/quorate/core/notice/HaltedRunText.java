@@ -125,6 +125,10 @@ public final class HaltedRunText {
             return "All changes of this plan are done and stay. I could not confirm that the voters hold the same"
                     + " data.";
         }
+        if (PausesText.appliesTo(progress.request().plan()) && progress.touched()) {
+            return "What was compacted or defragmented stays so. A defragmentation that has begun goes on until etcd"
+                    + " has finished it.";
+        }
         var kept = kept(progress);
         var running = startedForGood(progress);
         if (kept.isEmpty() && !running.isEmpty() && !LoneMemberText.wasStarted(progress)) {

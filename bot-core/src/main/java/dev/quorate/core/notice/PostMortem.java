@@ -56,7 +56,10 @@ public record PostMortem(Progress run) {
     }
 
     private String result() {
-        var result = run.state() == RunState.DONE ? run.quorum().words() + "." : parts().getFirst();
+        var result = run.state() == RunState.DONE
+                        && !PausesText.appliesTo(run.request().plan())
+                ? run.quorum().words() + "."
+                : parts().getFirst();
         return (result.isEmpty() ? run.word() : result) + snapshots();
     }
 

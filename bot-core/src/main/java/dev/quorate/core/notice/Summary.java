@@ -31,10 +31,11 @@ public final class Summary {
                 verified.isEmpty() ? "" : " Now " + verified.getLast().quorum().words() + ".";
         return Sentences.lines(
                 progress.request().plan().title() + ", in " + seconds(Duration.between(progress.permitted(), now)) + "."
-                        + quorum,
+                        + PausesText.of(progress.request().plan(), entries) + quorum,
                 SetAsideText.of(progress.request().plan(), entries)
                         + SetAsideText.stranded(progress.request().plan())
                         + full(verified)
+                        + afterwards(progress.request().plan())
                         + endpoints(progress.request().plan())
                         + upgrade(progress.request().plan())
                         + (progress.request().plan().onlyClears()
@@ -43,9 +44,16 @@ public final class Summary {
                                 : ""));
     }
 
+    private static String afterwards(Plan plan) {
+        return plan.remarks().stream()
+                .filter(remark -> remark.startsWith(Plan.AFTERWARDS))
+                .map(remark -> " " + remark.substring(Plan.AFTERWARDS.length()))
+                .collect(Collectors.joining());
+    }
+
     private static String full(List<RunEvent.Verified> verified) {
         return !verified.isEmpty() && verified.getLast().seen().isRaised(Alarm.Kind.NOSPACE)
-                ? " The database is full (alarm NOSPACE), so etcd refuses writes. `health` says how to free space."
+                ? " The database is full (alarm NOSPACE), so etcd refuses writes. Ask `free space`."
                 : "";
     }
 

@@ -45,6 +45,9 @@ public final class Checkups {
     public ClusterState at(Watched cluster, Set<Detail> details) throws InterruptedException {
         var cheap = details.stream().filter(detail -> detail != Detail.HASHES).collect(Collectors.toSet());
         var seen = furthest.apply(new Observer(cluster, clock, Patience.Purpose.ANSWER).look(cheap));
+        if (details.contains(Detail.USAGE)) {
+            return new DatabaseLook(cluster).withUsage(seen);
+        }
         return details.contains(Detail.HASHES) && seen.health() instanceof ClusterHealth.Clear health
                 ? compared(cluster, seen, health)
                 : seen;

@@ -41,6 +41,9 @@ public record DetailedLook(Watched cluster, Clock clock) {
         if (wanted.contains(Detail.CERTIFICATES)) {
             closer = new EndpointExams(cluster, clock).withCertificates(closer);
         }
+        if (wanted.contains(Detail.DATABASES)) {
+            closer = new DatabaseLook(cluster).sampled(closer);
+        }
         if (wanted.contains(Detail.WRITES)) {
             closer = new Writes(cluster.etcd()).in(closer);
         }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.MetricsUrls;
 import dev.quorate.core.cluster.Url;
@@ -104,14 +105,21 @@ record EndpointExams(Watched cluster, Clock clock) {
                             case DENIED -> Set.of(Part.DENIAL);
                             case REFUSED -> Set.of(Part.CONNECTION);
                             case TUNNEL -> Set.<Part>of();
-                            // Nobody waits again for a host that may be dead.
+                            // Nobody waits again for a host that SSH has missed too.
                             case TIMEOUT ->
                                 seen.facts(view.endpoint().address()).isPresent()
-                                        ? Set.of(Part.CONNECTION)
-                                        : Set.<Part>of();
+                                        ? Set.of(Part.CONNECTION, Part.METRICS)
+                                        : hasNoLogin(view, seen) ? Set.of(Part.METRICS) : Set.<Part>of();
                         });
         }
         return parts;
+    }
+
+    private static boolean hasNoLogin(EndpointView view, ClusterState seen) {
+        return seen.host(view.endpoint().address())
+                .map(host ->
+                        host instanceof HostView.Unreached gone && gone.obstacle() == HostView.Obstacle.NOT_CONFIGURED)
+                .orElse(true);
     }
 
     /// Adds what the first answer could not wait for. A member that defragments serves its metrics and nothing else.

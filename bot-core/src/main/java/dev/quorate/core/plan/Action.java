@@ -3,6 +3,8 @@ package dev.quorate.core.plan;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Effects.Fact;
@@ -146,6 +148,44 @@ public sealed interface Action {
                     new Change.None(),
                     Set.of(new Fact.Alarms(Alarm.Kind.CORRUPT), new Fact.Alarms(Alarm.Kind.NOSPACE)),
                     new Need.Administration());
+        }
+    }
+
+    /// Clear every NOSPACE alarm, and no other.
+    record DisarmNoSpace() implements OnCluster {
+        @Override
+        public Effects effects() {
+            return Effects.ofCall(
+                    new Change.None(), Set.of(new Fact.Alarms(Alarm.Kind.NOSPACE)), new Need.Administration());
+        }
+    }
+
+    /// Drop the history before this revision on all members, and wait until the one at this endpoint has done so.
+    /// Repeated at another member, it only waits for that one.
+    record Compact(Url endpoint, long revision) implements OnCluster {
+        @Override
+        public Effects effects() {
+            return Effects.ofDatabase(endpoint, Pace.COPIES_DATA);
+        }
+    }
+
+    /// Rewrite the member's database without its free pages. It keeps voting meanwhile.
+    ///
+    /// - `heir`: takes the lead first if an election has given it to the member; NOBODY if no other can
+    /// - `foretoldMillis`: the pause that the card names
+    record Defragment(MemberId member, Url endpoint, MemberId heir, long foretoldMillis) implements OnCluster {
+        @Override
+        public Effects effects() {
+            return Effects.ofDatabase(endpoint, Pace.BLOCKS_MEMBER);
+        }
+
+        /// Returns the actions that carry it out now. A blocked leader would hold up every client's leases.
+        public List<Action> actionsIn(ClusterState seen) {
+            return seen.health() instanceof ClusterHealth.Clear health
+                            && health.leader().equals(member)
+                            && !heir.isNobody()
+                    ? List.of(new MoveLeader(member, heir), this)
+                    : List.of(this);
         }
     }
 

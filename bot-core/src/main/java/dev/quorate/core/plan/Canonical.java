@@ -64,6 +64,7 @@ final class Canonical {
             }
             case HostCheck.RestartsFromLog restarts -> settings(restarts.settings());
             case RecoveryCheck.StartedWith started -> settings(started.settings());
+            case SpaceCheck _ -> {}
             case Check.Anything _,
                     CureCheck _,
                     RecoveryCheck.DownWithMore _,

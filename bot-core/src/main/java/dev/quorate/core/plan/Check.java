@@ -5,12 +5,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A condition on a look, as a value. The same check is evaluated before a step, after it, and after a crash.
-public sealed interface Check permits Check.Anything, ClusterCheck, CureCheck, DataCheck, HostCheck, RecoveryCheck {
+public sealed interface Check
+        permits Check.Anything, ClusterCheck, CureCheck, DataCheck, HostCheck, RecoveryCheck, SpaceCheck {
     /// What must hold, as a clause for people: `etcd.service on 10.0.1.2 is running`. It may be reworded at any time,
     /// because a digest covers `HashedWords` instead.
     String words();
 
     Verdict on(ClusterState seen);
+
+    /// The verdict once etcd has confirmed the step's action. It is milder than `on` for an action whose effect a
+    /// look cannot always show.
+    default Verdict onceConfirmed(ClusterState seen) {
+        return on(seen);
+    }
 
     /// Returns the details that this check needs in addition to those in every look.
     default Set<Detail> details() {

@@ -53,6 +53,10 @@ public final class Commands {
             case RecoveryCheck.StartedWith(var settings) -> proof(settings, etcdctl);
             case CureCheck.ServesNobody _, CureCheck.SafeToStart _, CureCheck.NotAhead _ -> List.of(etcdctl.status());
             case CureCheck.Mounted(var host, var directory) -> List.of("ssh " + host + " findmnt " + directory);
+            case SpaceCheck.MayBlock _, SpaceCheck.Shrunk _, SpaceCheck.BelowQuota _ -> List.of(etcdctl.status());
+            case SpaceCheck.Compacted _ -> List.of();
+            case SpaceCheck.Disarmed _ -> List.of(etcdctl.says("alarm list"));
+            case SpaceCheck.TakesWrites _ -> List.of(etcdctl.says("lease grant 60"));
             case CureCheck.OwnedBy _ -> List.of();
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.anybody());
             case HostCheck.Enabled(var host, var unit, _) ->
@@ -108,7 +112,13 @@ public final class Commands {
             case Action.AddVoter(var url) -> List.of(etcdctl.adds("NEW", url));
             case Action.UpdatePeerUrl(var id, var url) -> List.of(etcdctl.updates(id, url));
             case Action.Promote _ -> List.of(etcdctl.says("member promote NEW_ID"));
-            case Action.DisarmCorrupt _, Action.DisarmAlarms _ -> List.of(etcdctl.says("alarm disarm"));
+            case Action.Compact(var at, var revision) ->
+                List.of(new Etcdctl(at, etcdctl.generation())
+                        .says("--command-timeout=30m compaction --physical " + revision));
+            case Action.Defragment one ->
+                List.of(new Etcdctl(one.endpoint(), etcdctl.generation()).says("--command-timeout=30m defrag"));
+            case Action.DisarmCorrupt _, Action.DisarmAlarms _, Action.DisarmNoSpace _ ->
+                List.of(etcdctl.says("alarm disarm"));
             case Action.RemoveAdded _ -> List.of(etcdctl.says("member remove NEW_ID"));
             case Action.OnHost onHost -> onHost(onHost);
         };

@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
@@ -249,7 +250,7 @@ public sealed interface DataCheck extends Check {
             return new ClusterCheck.StandsAlone(member).on(seen) instanceof Verdict.Not not
                     ? not
                     : Verdict.holds("one member is up, and "
-                            + (FreeingSpace.in(seen).isPresent()
+                            + (seen.health() instanceof ClusterHealth.Clear health && health.isFull()
                                     ? "its full database refuses writes"
                                     : "a test write succeeded"));
         }

@@ -10,6 +10,10 @@ public enum Detail {
     WRITES,
     /// The hash of what each member holds.
     HASHES,
+    /// Each member's metrics as they are now, and whether Kubernetes keeps its data in the cluster.
+    DATABASES,
+    /// DATABASES, and what fills the database. One member sends a snapshot for that.
+    USAGE,
     /// What explains a member that is down: its log, its host's disk and memory, certificates, the peer ports.
     CAUSES,
     /// The certificates of every member and of the bot: from the files, and else from the ports. etcd logs each visit

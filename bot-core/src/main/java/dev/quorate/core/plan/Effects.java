@@ -39,6 +39,8 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
         PROMPT,
         /// Reads or writes a whole database on a host.
         COPIES_DATA,
+        /// Rewrites the database of a member, which answers nothing meanwhile. No timeout ends that.
+        BLOCKS_MEMBER,
         /// Downloads a database, and may take as long as bytes keep arriving.
         DOWNLOADS_DATA,
         /// Starts a member that reads its database before it answers.
@@ -95,6 +97,17 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     /// The effects of a call to the leader that changes the cluster.
     static Effects ofCall(Change quorum, Set<Fact> explains, Need... needs) {
         return new Effects(quorum, new Via.Leader(), Pace.PROMPT, new Lifecycle.Untouched(), explains, List.of(needs));
+    }
+
+    /// The effects of a call that works through the database of the member at this endpoint.
+    static Effects ofDatabase(Url endpoint, Pace pace) {
+        return new Effects(
+                new Change.None(),
+                new Via.Endpoint(endpoint),
+                pace,
+                new Lifecycle.Untouched(),
+                Set.of(),
+                List.of(new Need.Administration()));
     }
 
     /// The effects of a command that changes files on a host, and neither a process nor the quorum.

@@ -14,6 +14,7 @@ final class HashedWords {
             case DataCheck data -> of(data);
             case HostCheck host -> of(host);
             case RecoveryCheck recovery -> of(recovery);
+            case SpaceCheck _ -> "";
             case CureCheck _ -> "";
         };
     }

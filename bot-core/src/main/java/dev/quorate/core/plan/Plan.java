@@ -39,6 +39,9 @@ public record Plan(
     /// A remark that begins like this says who has denied the same ask, and is the first thing on the card.
     public static final String DENIED = "Denied before: ";
 
+    /// A remark that begins like this is repeated when the run is done.
+    public static final String AFTERWARDS = "Afterwards: ";
+
     public Plan {
         remarks = List.copyOf(remarks);
         focus = List.copyOf(focus);

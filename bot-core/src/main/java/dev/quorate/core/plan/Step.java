@@ -30,7 +30,7 @@ public record Step(
         return switch (effects().pace()) {
             case DOWNLOADS_DATA -> true;
             case RECEIVES_DATA -> after instanceof ClusterCheck.Answers;
-            case PROMPT, COPIES_DATA, LOADS_DATA -> false;
+            case PROMPT, COPIES_DATA, BLOCKS_MEMBER, LOADS_DATA -> false;
         };
     }
 

@@ -21,6 +21,15 @@ public sealed interface EtcdCall {
     /// Clears the alarms of every kind.
     record DisarmAlarms() implements EtcdCall {}
 
+    /// Clears every NOSPACE alarm.
+    record DisarmNoSpace() implements EtcdCall {}
+
+    /// Compacts to this revision, unless that has happened. It is done when the member that is asked has finished.
+    record Compact(long revision) implements EtcdCall {}
+
+    /// Defragments the member that is asked. The member goes on after the caller's deadline.
+    record Defragment() implements EtcdCall {}
+
     /// Test writes without storing data: grant leases that hold no key and expire after a minute. The call is done as
     /// soon as etcd has applied one of them.
     record TryWrite() implements EtcdCall {}

@@ -15,6 +15,7 @@ public final class Questions {
                 new MemberLog(),
                 new SnapshotList(),
                 new DatabaseSize(),
+                new Space(),
                 new CertificateList(),
                 new VersionList());
     }

@@ -21,6 +21,8 @@ public final class StateLine {
     public static String of(ClusterState seen, List<Finding> findings) {
         return switch (seen.health()) {
             case ClusterHealth.Clear clear -> seen.name() + of(seen, clear, findings);
+            case ClusterHealth.NoQuorum _
+            when Findings.isPaused(seen, findings) -> seen.name() + " is being defragmented: reads and writes wait.";
             case ClusterHealth.NoQuorum _ ->
                 cannotSee(seen, findings)
                         ? "I cannot see " + seen.name() + ". It may be healthy."
@@ -61,6 +63,12 @@ public final class StateLine {
         if (!clear.alarms().isEmpty()) {
             return " is up, but writes are refused (alarm "
                     + clear.alarms().getFirst().kind() + "): " + count;
+        }
+        var paused = Findings.defragmenting(findings);
+        if (paused.size() == 1
+                && quorum.healthy() + 1 == quorum.voters()
+                && findings.stream().noneMatch(Finding::matters)) {
+            return " is up, and " + paused.getFirst() + " is being defragmented. The other members serve.";
         }
         return " is " + word(seen, clear, findings) + ": " + count + reserve;
     }

@@ -25,6 +25,9 @@ record SimulatedCalls(SimulatedWorld world, Member via, Duration deadline) {
                     EtcdCall.Promote _,
                     EtcdCall.DisarmCorrupt _,
                     EtcdCall.DisarmAlarms _,
+                    EtcdCall.DisarmNoSpace _,
+                    EtcdCall.Compact _,
+                    EtcdCall.Defragment _,
                     EtcdCall.TryWrite _ -> true;
             case EtcdCall.Add(_, var learner) -> learner;
             case EtcdCall.Remove _, EtcdCall.Update _ -> false;
@@ -90,6 +93,12 @@ record SimulatedCalls(SimulatedWorld world, Member via, Duration deadline) {
     Outcome disarm() {
         world.raft.alarms.removeIf(alarm -> alarm.kind() == Alarm.Kind.CORRUPT);
         return proposed(new Change.None(), "disarmed CORRUPT");
+    }
+
+    Outcome disarmNoSpace() {
+        world.raft.alarms.removeIf(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
+        world.acts.add("Disarm NOSPACE");
+        return new Outcome.Done(List.of("disarmed NOSPACE"));
     }
 
     Outcome disarmAll() {

@@ -73,6 +73,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     private final Clock clock;
     private final SimulatedWorld world;
     private final InjectedFailures mishaps;
+    private final SimulatedDatabases databases;
     private final SimulatedEtcd etcd;
     private final SimulatedHosts hosts;
 
@@ -91,12 +92,17 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         this.clock = clock;
         this.world = new SimulatedWorld(size, version);
         this.mishaps = new InjectedFailures(clock);
-        this.etcd = new SimulatedEtcd(world, mishaps, clock);
+        this.databases = new SimulatedDatabases(this, world, clock);
+        this.etcd = new SimulatedEtcd(world, databases, mishaps, clock);
         this.hosts = new SimulatedHosts(world, mishaps, clock);
     }
 
     public Inventory inventory(List<String> rooms) {
         return new Inventory(name, world.endpoints(), world.moreHosts(), rooms);
+    }
+
+    public SimulatedDatabases databases() {
+        return databases;
     }
 
     // The faults that a rehearsal can inject.
@@ -260,7 +266,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     @Override
     public synchronized Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
         settle();
-        return SimulatedVitals.at(endpoint, parts, world, clock.now());
+        return SimulatedVitals.at(endpoint, parts, world, databases, clock.now());
     }
 
     @Override
@@ -350,6 +356,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
 
     synchronized void settle() {
         mishaps.arrive();
+        databases.settle();
         world.settle();
     }
 }

@@ -23,11 +23,13 @@ final class SimulatedEtcd {
     private static final Duration LATENESS = Duration.ofSeconds(6);
 
     private final SimulatedWorld world;
+    private final SimulatedDatabases databases;
     private final InjectedFailures mishaps;
     private final Clock clock;
     private final SimulatedSnapshots snapshots;
 
-    SimulatedEtcd(SimulatedWorld world, InjectedFailures mishaps, Clock clock) {
+    SimulatedEtcd(SimulatedWorld world, SimulatedDatabases databases, InjectedFailures mishaps, Clock clock) {
+        this.databases = databases;
         this.world = world;
         this.mishaps = mishaps;
         this.clock = clock;
@@ -40,7 +42,7 @@ final class SimulatedEtcd {
             return new EndpointView.Silent(
                     endpoint, evidence(endpoint, AT_ONCE), EndpointView.Silence.REFUSED, "connection refused");
         }
-        if (!world.answers(member.get())) {
+        if (!world.answers(member.get()) || databases.isBlocked(endpoint.address())) {
             return new EndpointView.Silent(
                     endpoint,
                     evidence(endpoint, deadline),
@@ -92,7 +94,7 @@ final class SimulatedEtcd {
         if (member.isEmpty()) {
             return new Outcome.NotNow(via + ": connection refused; nothing was sent.");
         }
-        if (!world.answers(member.get())) {
+        if (!world.answers(member.get()) || databases.isBlocked(via.address())) {
             return call instanceof EtcdCall.Save
                     ? new Outcome.NotNow(via + ": " + InjectedFailures.noAnswer(deadline) + ". No snapshot was kept.")
                     : new Outcome.Unknown(InjectedFailures.noAnswer(deadline));
@@ -120,7 +122,13 @@ final class SimulatedEtcd {
             case EtcdCall.DisarmAlarms _ -> calls.disarmAll();
             case EtcdCall.DisarmCorrupt _ -> calls.disarm();
             case EtcdCall.Promote(var member) -> calls.promote(member);
-            case EtcdCall.TryWrite _ -> calls.tryWrite();
+            case EtcdCall.DisarmNoSpace _ -> calls.disarmNoSpace();
+            case EtcdCall.Compact(var revision) -> databases.compact(revision);
+            case EtcdCall.Defragment _ -> databases.defragment(via, deadline);
+            case EtcdCall.TryWrite _ -> {
+                databases.raiseIfFull();
+                yield calls.tryWrite();
+            }
         };
     }
 
@@ -142,8 +150,8 @@ final class SimulatedEtcd {
                 raft.term,
                 raft.revision + 10,
                 raft.revision + 10,
-                20_480,
-                16_384,
+                databases.fileBytes(member.peerUrls().getFirst().address()),
+                databases.usedBytes(),
                 member.learner(),
                 raft.revision);
     }

@@ -1,6 +1,7 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
@@ -16,36 +17,49 @@ import java.util.Set;
 
 /// The vitals of simulated members: a quick disk, few clients, no TLS.
 final class SimulatedVitals {
-    private static final long QUOTA = 2L << 30;
 
     private SimulatedVitals() {}
 
-    static Vitals at(Url endpoint, Set<Vitals.Part> parts, SimulatedWorld world, Instant now) {
+    static Vitals at(
+            Url endpoint, Set<Vitals.Part> parts, SimulatedWorld world, SimulatedDatabases databases, Instant now) {
         var member = world.listening(endpoint);
         var answers = member.filter(world::answers).isPresent();
+        var blocked = databases.isBlocked(endpoint.address());
         Contact port = member.isEmpty() ? new Contact.Refused() : new Contact.Open();
         return new Vitals(
-                Credentials.NONE,
-                port,
-                Optional.empty(),
-                answers && parts.contains(Vitals.Part.METRICS)
-                        ? List.of(metrics(world.raft.revision, now))
-                        : List.of());
+                        Credentials.NONE,
+                        port,
+                        Optional.empty(),
+                        answers && parts.contains(Vitals.Part.METRICS)
+                                ? List.of(metrics(world.raft.revision, databases.quota(), blocked, now))
+                                : List.of())
+                .holding(answers && !blocked ? databases.contents(endpoint.address(), parts) : Contents.UNKNOWN);
     }
 
-    private static Metrics metrics(long revision, Instant now) {
+    private static Metrics metrics(long revision, long quota, boolean blocked, Instant now) {
         var entries = revision + 10;
         var values = new HashMap<Metrics.Series, Double>();
         Map.of(
-                        Metric.QUOTA, QUOTA,
-                        Metric.COMMITTED, entries,
-                        Metric.APPLIED, entries,
-                        Metric.WAL_FSYNC, entries,
-                        Metric.REVISION, revision,
-                        Metric.KEYS, revision - 1,
-                        Metric.LEADER_CHANGES, 1L,
-                        Metric.OPEN_FILES, 32L,
-                        Metric.MOST_FILES, 65_536L)
+                        Metric.QUOTA,
+                        quota,
+                        Metric.DEFRAGMENTING,
+                        blocked ? 1L : 0L,
+                        Metric.COMMITTED,
+                        entries,
+                        Metric.APPLIED,
+                        entries,
+                        Metric.WAL_FSYNC,
+                        entries,
+                        Metric.REVISION,
+                        revision,
+                        Metric.KEYS,
+                        revision - 1,
+                        Metric.LEADER_CHANGES,
+                        1L,
+                        Metric.OPEN_FILES,
+                        32L,
+                        Metric.MOST_FILES,
+                        65_536L)
                 .forEach((metric, value) -> values.put(
                         new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double) value));
         values.put(new Metrics.Series(Metric.WAL_FSYNC, MemberId.NOBODY, 0.004), (double) entries);

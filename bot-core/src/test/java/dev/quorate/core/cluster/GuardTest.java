@@ -266,7 +266,7 @@ class GuardTest {
         assertThat(instead(removal, Scene.of(3).learner(4).silent(3))).contains(takeOut);
         assertThat(instead(add, Scene.of(3).unstarted(4))).contains(takeOut);
         assertThat(instead(add, Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE)))
-                .contains("etcdctl alarm disarm");
+                .contains("`free space`");
         assertThat(instead(add, Scene.of(3).alarm(Scene.id(1), Alarm.Kind.CORRUPT)))
                 .startsWith("I see no majority with the same data");
         assertThat(instead(removal, Scene.of(3).silent(2))).startsWith("Bring 10.0.1.2 back first");

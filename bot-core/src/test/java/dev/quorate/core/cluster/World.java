@@ -150,7 +150,8 @@ record World(
     /// A voter without a name, or a learner that is not ours; unless it, or a learner of ours, is what is
     /// removed.
     private boolean isUnfinished(Change change) {
-        var halfDone = (voters & ~published) | (learners & 1 << FOREIGN);
+        // A learner neither votes for a leader nor becomes one.
+        var halfDone = (voters & ~published) | (change instanceof Change.MoveLeader ? 0 : learners & 1 << FOREIGN);
         var takesBack = change instanceof Change.RemoveMember(var id) && ((halfDone | learners) & bit(id)) != 0;
         return halfDone != 0 && !takesBack;
     }

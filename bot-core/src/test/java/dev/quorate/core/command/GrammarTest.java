@@ -103,6 +103,7 @@ class GrammarTest {
                         "logs",
                         "snapshots",
                         "size",
+                        "space",
                         "certificates",
                         "version",
                         "history",

@@ -14,21 +14,14 @@ final class QuotaCausesTest {
     private static final long MIB = 1 << 20;
 
     @Test
-    void a_full_database_that_was_never_compacted_gets_commands_and_the_setting() {
+    void a_full_database_that_was_never_compacted_gets_a_plan_and_the_setting() {
         var ward = new Ward().database(2048 * MIB, 2040 * MIB).everywhere(Metric.REVISION, 900_000);
         ward.scene
                 .alarm(Scene.id(2), Alarm.Kind.NOSPACE)
                 .host(1, host -> host.environmentFiles.add("/etc/default/etcd"));
 
         assertThat(ward.found()).containsExactly("quota-exceeded cluster", "never-compacted cluster");
-        assertThat(Ward.lines(ward.findings().getFirst()))
-                .map(line -> line.replaceAll("etcdctl --endpoints=http://|:2379|--command\\S+ ", ""))
-                .containsExactly(
-                        "10.0.1.2 compaction --physical 41",
-                        "10.0.1.2 defrag",
-                        "10.0.1.3 defrag",
-                        "10.0.1.1 defrag",
-                        "10.0.1.2 alarm disarm");
+        assertThat(Ward.lines(ward.findings().getFirst())).containsExactly("free space");
         assertThat(ward.findings().getFirst().cures().getLast().words())
                 .contains("ETCD_AUTO_COMPACTION_RETENTION in /etc/default/etcd");
     }
@@ -44,12 +37,8 @@ final class QuotaCausesTest {
 
     @Test
     void near_the_quota_no_history_is_given_up_if_defragmenting_is_enough() {
-        assertThat(Ward.lines(compacted(1800, 500).only("quota-near cluster")))
-                .allMatch(line -> line.endsWith("defrag"))
-                .hasSize(3);
-        assertThat(Ward.lines(compacted(1800, 1790).only("quota-near cluster")))
-                .anyMatch(line -> line.contains("compaction"))
-                .noneMatch(line -> line.contains("disarm"));
+        assertThat(Ward.lines(compacted(1800, 500).only("quota-near cluster"))).containsExactly("defragment cluster");
+        assertThat(Ward.lines(compacted(1800, 1790).only("quota-near cluster"))).containsExactly("free space");
     }
 
     @Test

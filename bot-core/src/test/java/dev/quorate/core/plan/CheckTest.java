@@ -502,6 +502,27 @@ class CheckTest {
                         "not",
                         "is disabled"),
                 row("serves", new CureCheck.ServesNobody(HOST), host(host -> {}), "never", "serves clients again"),
+                row(
+                        "all answer",
+                        new SpaceCheck.MayBlock(Scene.id(2), 3),
+                        Scene.of(3),
+                        "holds",
+                        "no member is blocked"),
+                row("as large", new SpaceCheck.Shrunk(Scene.id(2), 1), Scene.of(3), "not", "still has"),
+                row("unconfirmed", new SpaceCheck.Compacted(Scene.id(2), 41), Scene.of(3), "not", "not confirmed"),
+                row("no quota known", new SpaceCheck.BelowQuota(), Scene.of(3), "holds", "below their quota"),
+                row(
+                        "raised",
+                        new SpaceCheck.Disarmed(),
+                        Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE),
+                        "not",
+                        "is raised"),
+                row(
+                        "raised again",
+                        new SpaceCheck.TakesWrites(3),
+                        Scene.of(3).alarm(Scene.id(1), Alarm.Kind.NOSPACE),
+                        "never",
+                        "again"),
                 row("mounted", new CureCheck.Mounted(HOST, "/var/lib"), host(host -> {}), "holds", "is mounted"),
                 row(
                         "root's",

@@ -61,8 +61,7 @@ class HealthTest {
         assertThat(health(Scene.of(3).alarm(Scene.id(3), Alarm.Kind.NOSPACE).state())
                         .text())
                 .startsWith("prod-eu is up, but writes are refused (alarm NOSPACE)")
-                .containsSubsequence(
-                        "compaction --physical 41\n", "10.0.1.1:2379 --command-timeout=10m defrag\n", "alarm disarm\n");
+                .containsSubsequence("Ask me:\n  free space\n");
     }
 
     @Test

@@ -21,6 +21,9 @@ final class ChangeLogCodec {
             case EtcdCall.Promote(var member) -> List.of(via.toString(), "Promote", member.hex());
             case EtcdCall.Update(var member, var url) ->
                 List.of(via.toString(), "Update", member.hex(), url.toString());
+            case EtcdCall.DisarmNoSpace _ -> List.of(via.toString(), "DisarmNoSpace", "all");
+            case EtcdCall.Compact(var revision) -> List.of(via.toString(), "Compact", Long.toString(revision));
+            case EtcdCall.Defragment _ -> List.of(via.toString(), "Defragment", "itself");
             case EtcdCall.DisarmAlarms _ -> List.of(via.toString(), "DisarmAlarms", "all");
             case EtcdCall.DisarmCorrupt _ -> List.of(via.toString(), "DisarmCorrupt", "all");
             case EtcdCall.Save(var file) -> List.of(via.toString(), "Save", file);
@@ -39,6 +42,9 @@ final class ChangeLogCodec {
             case "AddVoter" -> new EtcdCall.Add(url(about), false);
             case "Promote" -> new EtcdCall.Promote(member(about));
             case "Update" -> new EtcdCall.Update(member(about), url(words.get(3)));
+            case "DisarmNoSpace" -> new EtcdCall.DisarmNoSpace();
+            case "Compact" -> new EtcdCall.Compact(Long.parseLong(about));
+            case "Defragment" -> new EtcdCall.Defragment();
             case "DisarmAlarms" -> new EtcdCall.DisarmAlarms();
             case "DisarmCorrupt" -> new EtcdCall.DisarmCorrupt();
             case "Save" -> new EtcdCall.Save(about);

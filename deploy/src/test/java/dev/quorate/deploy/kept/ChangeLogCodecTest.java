@@ -21,6 +21,9 @@ final class ChangeLogCodecTest {
             new EtcdCall.Update(new MemberId(4), URL),
             new EtcdCall.DisarmCorrupt(),
             new EtcdCall.DisarmAlarms(),
+            new EtcdCall.DisarmNoSpace(),
+            new EtcdCall.Compact(41),
+            new EtcdCall.Defragment(),
             new EtcdCall.TryWrite(),
             new EtcdCall.Save("lab.db"));
 

@@ -1,22 +1,24 @@
 package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.FreeingSpace;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.steps.PlanContext;
-import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
-import java.util.Comparator;
-import java.util.stream.Collectors;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
-/// Gives advice instead of a plan: a member answers no requests while it rewrites its database, and only people know
-/// when clients can tolerate that.
+/// Gives the free pages of every voter's database back to its disk.
 public final class Defragment implements Runbook {
     @Override
     public String name() {
@@ -30,7 +32,12 @@ public final class Defragment implements Runbook {
 
     @Override
     public String summary() {
-        return "say how much a defragmentation frees, and its commands in a safe order";
+        return "shrink the database files, one member at a time";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.DATABASES);
     }
 
     @Override
@@ -40,35 +47,59 @@ public final class Defragment implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.withQuorum(ask, seen, Defragment::advice);
+        return Pauses.planned(
+                ask,
+                seen,
+                now -> plan(now, "defragment " + ask.cluster(), now.health().voters()));
     }
 
-    private static Refusal advice(PlanContext now) {
-        var refusals = new Refusals("I do not defragment " + now.ask().cluster() + " myself.");
-        if (now.generation() == Generation.V2) {
-            return refusals.no("etcd 2 has no database file.", "There is nothing to do.");
+    /// Plans for those of these voters that are worth it.
+    static Planned plan(PlanContext now, String title, List<Member> voters) {
+        var refusals = new Refusals("I did not plan to " + title + ".");
+        var asked = MemberDatabase.ofVoters(now.seen(), now.health()).stream()
+                .filter(one -> voters.contains(one.member()))
+                .toList();
+        var pauses = Pauses.of(
+                now,
+                asked.stream()
+                        .filter(one -> one.isWorthShrinkingTo(one.usedBytes()))
+                        .toList(),
+                MemberDatabase::usedBytes);
+        return notNow(now, refusals)
+                .or(() -> pauses.isEmpty() ? Optional.of(Pauses.notWorthIt(refusals, asked)) : pauses.refusal(refusals))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> {
+                    var steps = new ArrayList<>(pauses.steps());
+                    var healthy = now.health().quorum().healthy();
+                    steps.add(VerifySteps.that(
+                            now.ask(),
+                            "Verify that " + healthy + " voters are healthy",
+                            new ClusterCheck.HealthyVoters(healthy),
+                            60));
+                    var remarks = new ArrayList<>(pauses.remarks());
+                    if (voters.size() > 1) {
+                        remarks.addAll(pauses.leftOut());
+                    }
+                    return now.planWithoutComparison(title, List.of(), remarks, steps);
+                });
+    }
+
+    private static Optional<Refusal> notNow(PlanContext now, Refusals refusals) {
+        var health = now.health();
+        if (health.isFull()) {
+            return Optional.of(refusals.no(
+                    "A database has reached its quota (alarm NOSPACE). A defragmentation alone does not end that.",
+                    "Ask `free space`, which also compacts and disarms the alarm."));
         }
-        return FreeingSpace.in(now.seen())
-                .map(full -> refusals.no(full.why(), full.instead()))
-                .orElseGet(() -> now.health().quorum().failureTolerance() < 1
-                                && now.health().voters().size() > 1
-                        ? refusals.no(
-                                "A member does not answer while it defragments, and the cluster cannot spare one now.",
-                                "Ask `diagnose` what is wrong, and repair that. Then ask again.")
-                        : refusals.no(
-                                "A member does not answer while it defragments, so choose the moment yourself.",
-                                VersionEffect.warnings(now.health().versions(), VersionEffect.Moment.DEFRAGMENTING)
-                                        + "Ask `save snapshot`. Then run these one at a time, with your certificates,"
-                                        + " and ask `health` after each:"
-                                        + commands(now)));
-    }
-
-    private static String commands(PlanContext now) {
-        return now.seen().answered().stream()
-                .sorted(Comparator.comparing(
-                        view -> view.status().memberId().equals(now.health().leader())))
-                .map(view -> "\n`etcdctl --endpoints=" + view.endpoint() + " --command-timeout=10m defrag` frees "
-                        + ((view.status().dbBytes() - view.status().dbInUseBytes()) >> 20) + " MiB.")
-                .collect(Collectors.joining());
+        if (health.quorum().failureTolerance() < 1) {
+            return Optional.of(refusals.no(
+                    "A member does not answer while it defragments, and the cluster cannot spare one: "
+                            + health.quorum().tally() + ".",
+                    health.quorum().healthy() < health.quorum().voters()
+                            ? "Ask `diagnose` what is wrong, and repair that. If the quota cannot wait, ask `free"
+                                    + " space`."
+                            : "If clients can bear the pause, ask `free space`, which may also compact."));
+        }
+        return Optional.empty();
     }
 }

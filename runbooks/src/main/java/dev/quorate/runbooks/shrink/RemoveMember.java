@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -72,6 +73,8 @@ public final class RemoveMember implements Runbook {
         var refusals = new Refusals("I did not plan to remove " + member.where() + ".");
         return new DataGuards(refusals, now)
                 .keeps(member.peerUrls().getFirst().address())
+                .or(() -> Obstacles.defragmenting(member.peerUrls().getFirst().address(), now.seen())
+                        .map(refusals::forCause))
                 .or(() -> guarded(now, refusals, member))
                 .or(() ->
                         now.health().healthy(member) ? new DataGuards(refusals, now).unlike(member) : Optional.empty())

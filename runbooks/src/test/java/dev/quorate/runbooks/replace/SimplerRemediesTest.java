@@ -275,14 +275,7 @@ class SimplerRemediesTest {
 
     private static Stream<Refused> cluster() {
         return Stream.of(
-                replacing("a full database", dead().alarm(Scene.id(3), Alarm.Kind.NOSPACE), "alarm disarm"),
-                replacing(
-                        "a full database behind TLS",
-                        dead().secure()
-                                .leads(3)
-                                .host(1, SimplerRemediesTest::certified)
-                                .alarm(Scene.id(3), Alarm.Kind.NOSPACE),
-                        "--cacert=/etc/ssl/ca.pem"),
+                replacing("a full database", dead().alarm(Scene.id(3), Alarm.Kind.NOSPACE), "`free space`"),
                 replacing("a forgotten learner in sync", dead().learner(4), "`promote member 10.0.1.4`"),
                 replacing(
                         "a learner that is behind",
@@ -305,12 +298,6 @@ class SimplerRemediesTest {
                         "promote member 10.0.1.4",
                         dead().learner(4).silent(4),
                         "bring it back"));
-    }
-
-    private static void certified(SceneHost host) {
-        host.environment.put("ETCD_TRUSTED_CA_FILE", "/etc/ssl/ca.pem");
-        host.environment.put("ETCD_CERT_FILE", "/etc/ssl/etcd.pem");
-        host.environment.put("ETCD_KEY_FILE", "/etc/ssl/etcd.key");
     }
 
     private static EndpointView.Status behind(EndpointView.Status now) {

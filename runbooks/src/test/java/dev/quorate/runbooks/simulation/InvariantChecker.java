@@ -99,6 +99,9 @@ final class InvariantChecker {
             case EtcdCall.TryWrite _ -> "TryWrite[";
             case EtcdCall.MoveLeader _ -> "MoveLeader[";
             case EtcdCall.Update _ -> "Update[";
+            case EtcdCall.DisarmNoSpace _ -> "DisarmNoSpace[";
+            case EtcdCall.Compact _ -> "Compact[";
+            case EtcdCall.Defragment _ -> "Defragment[";
             case EtcdCall.DisarmAlarms _ -> "DisarmAlarms[";
             case EtcdCall.DisarmCorrupt _ -> "DisarmCorrupt[";
             case EtcdCall.Save _ -> "Save[";

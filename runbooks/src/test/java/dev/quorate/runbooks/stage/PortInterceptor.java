@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
@@ -41,6 +42,7 @@ public final class PortInterceptor implements EtcdPort, HostPort {
 
     private final SimulatedCluster cluster;
     private volatile boolean showsLogs;
+    private volatile boolean showsVitals;
     private final Map<String, Interference> effects = new ConcurrentHashMap<>();
     private final Map<String, Late> later = new ConcurrentHashMap<>();
     private final AtomicInteger acts = new AtomicInteger();
@@ -189,6 +191,16 @@ public final class PortInterceptor implements EtcdPort, HostPort {
             database.ifPresent(large -> large.startsOn(start.host()));
         }
         return cluster.act(action, deadline);
+    }
+
+    /// From now on the members show their metrics, and what their databases hold.
+    public void showVitals() {
+        showsVitals = true;
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return showsVitals ? cluster.vitals(endpoint, parts, deadline) : Vitals.NONE;
     }
 
     /// From now on the hosts show their logs. Most tests are about plans, and keep their texts free of them.

@@ -1,0 +1,155 @@
+package dev.quorate.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.database.Bytes;
+import dev.quorate.core.database.KeyUsage;
+import dev.quorate.core.port.Disk;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.SnapshotRequest;
+import io.grpc.Channel;
+import io.grpc.Deadline;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// Finds out what a member holds, without keeping any of it.
+final class ContentsCall {
+    /// kube-apiserver writes the first before each compaction, whatever its prefix. The second is there from its start.
+    private static final List<String> OF_KUBERNETES = List.of("compact_rev_key", "/registry/namespaces/default");
+
+    private static final Duration CONNECT = Duration.ofSeconds(5);
+    private static final long PING_SECONDS = 20;
+
+    /// How often the disk is checked while a snapshot arrives.
+    private static final long CHECKED_BYTES = 32L << 20;
+
+    private final Dialer dialer;
+    private final Logins logins;
+    private final Path directory;
+    private final Semaphore reading = new Semaphore(1);
+
+    ContentsCall(Dialer dialer, Logins logins, Path directory) {
+        this.dialer = dialer;
+        this.logins = logins;
+        this.directory = directory;
+    }
+
+    /// Empty if the member does not tell.
+    Optional<Boolean> hasKubernetes(Url endpoint, Duration within) {
+        var deadline = Waits.deadline(within);
+        try {
+            return Optional.of(connected(
+                    endpoint,
+                    deadline,
+                    line -> OF_KUBERNETES.stream()
+                            .anyMatch(key -> KVGrpc.newBlockingStub(line)
+                                            .withDeadline(deadline)
+                                            .range(RangeRequest.newBuilder()
+                                                    .setKey(ByteString.copyFromUtf8(key))
+                                                    .setSerializable(true)
+                                                    .setCountOnly(true)
+                                                    .build())
+                                            .getCount()
+                                    > 0)));
+        } catch (StatusRuntimeException | Trust.Unusable _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Reads one snapshot at a time, so that repeated questions cannot load the cluster.
+    Usage usage(Url endpoint, Duration within) {
+        if (!reading.tryAcquire()) {
+            return new Usage.Unread("I am reading a snapshot of it for somebody else");
+        }
+        var deadline = Waits.deadline(within);
+        try {
+            return connected(endpoint, deadline, line -> usage(line, deadline));
+        } catch (StatusRuntimeException | Trust.Unusable e) {
+            return new Usage.Unread(SilenceCause.of(e, endpoint, within).clause());
+        } finally {
+            reading.release();
+        }
+    }
+
+    private <T> T connected(Url endpoint, Deadline deadline, Function<Channel, T> call) {
+        var channel = dialer.builder(endpoint, CONNECT)
+                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+                .build();
+        try {
+            return call.apply(logins.on(channel, endpoint, deadline.minimum(Waits.deadline(CONNECT))));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    /// Only the whole file tells free pages from used ones, so it goes to the disk. It loses its name as soon as it is
+    /// open: nobody can open it, and not even a crash leaves it behind.
+    private Usage usage(Channel line, Deadline deadline) {
+        try {
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            var path = Files.createTempFile(directory, "space", PartialSnapshot.ENDING);
+            try (var file = FileChannel.open(
+                    path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
+                return download(line, deadline, file)
+                        ? KeyUsage.of(new Downloaded(file, file.size(), deadline))
+                        : new Usage.Unread("the disk of " + directory + " has no room for a copy of the database");
+            }
+        } catch (IOException _) {
+            return new Usage.Unread(
+                    deadline.isExpired() ? "reading it took too long" : "I cannot keep a copy of it in " + directory);
+        }
+    }
+
+    /// Returns false as soon as the rest would take room that the record needs.
+    private boolean download(Channel line, Deadline deadline, FileChannel file) throws IOException {
+        var parts = MaintenanceGrpc.newBlockingStub(line)
+                .withDeadline(deadline)
+                .snapshot(SnapshotRequest.getDefaultInstance());
+        var nextCheck = 0L;
+        while (parts.hasNext()) {
+            var part = parts.next();
+            if (file.position() >= nextCheck) {
+                nextCheck += CHECKED_BYTES;
+                var disk = Files.getFileStore(directory);
+                var room = new Disk.Room(
+                        directory.toString(), disk.getUsableSpace() - part.getRemainingBytes(), disk.getTotalSpace());
+                if (room.freeBytes() < room.neededBytes()) {
+                    return false;
+                }
+            }
+            for (var bytes = part.getBlob().asReadOnlyByteBuffer(); bytes.hasRemaining(); ) {
+                file.write(bytes);
+            }
+        }
+        return true;
+    }
+
+    private record Downloaded(FileChannel file, long size, Deadline deadline) implements Bytes {
+        @Override
+        public ByteBuffer read(long offset, int length) throws IOException {
+            var bytes = ByteBuffer.allocate(length);
+            while (bytes.hasRemaining()) {
+                if (deadline.isExpired() || file.read(bytes, offset + bytes.position()) < 0) {
+                    throw new IOException("the deadline has passed, or the file has ended");
+                }
+            }
+            return bytes.flip();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.quorate.etcd;
+
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Outcome;
+import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.DefragmentRequest;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// Compacts or defragments at one member. Both may take minutes, so they use a bare channel that notices a dead host.
+record SpaceCalls(Dialer dialer, ClientInterceptor login, Url via, Duration within) {
+    /// The check before the call is only as good as the call is prompt.
+    private static final Duration CONNECT = Duration.ofSeconds(3);
+
+    /// etcd allows a ping every 5 s, and a blocked member still answers them.
+    private static final long PING_SECONDS = 20;
+
+    /// Compacts in two rounds. etcd 3.4 counts the pages of a compaction as free only after its next write, and under
+    /// NOSPACE there is none but the second round.
+    Outcome compact(long revision) {
+        return connected(line -> {
+            if (revision > 1) {
+                compact(line, revision - 1);
+            }
+            compact(line, revision);
+            return new Outcome.Done(List.of("compacted to revision " + revision));
+        });
+    }
+
+    /// etcd refuses a revision that is compacted already, but first waits until the member has finished with it.
+    private void compact(Channel line, long revision) {
+        try {
+            KVGrpc.newBlockingStub(line)
+                    .withDeadline(Waits.deadline(within))
+                    .compact(CompactionRequest.newBuilder()
+                            .setRevision(revision)
+                            .setPhysical(true)
+                            .build());
+        } catch (StatusRuntimeException e) {
+            if (!Failure.of(e).says("has been compacted")) {
+                throw e;
+            }
+        }
+    }
+
+    Outcome defragment() {
+        return connected(line -> {
+            try {
+                MaintenanceGrpc.newBlockingStub(line)
+                        .withDeadline(Waits.deadline(within))
+                        .defragment(DefragmentRequest.getDefaultInstance());
+                return new Outcome.Done(List.of("defragmented " + via.host()));
+            } catch (StatusRuntimeException e) {
+                // The errors of the file system come without a code.
+                var failure = Failure.of(e);
+                if (failure.code() == Status.Code.UNKNOWN && failure.says("no space left on device")) {
+                    return new Outcome.Refused(
+                            "The data disk of " + via.host() + " is full, so etcd keeps its old file."
+                                    + " Make room there, but keep etcd's `member` directory.");
+                }
+                throw e;
+            }
+        });
+    }
+
+    private Outcome connected(Function<Channel, Outcome> call) {
+        var channel = dialer.builder(via, CONNECT)
+                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+                .build();
+        try {
+            try {
+                if (!Dialer.connects(channel, Waits.deadline(CONNECT))) {
+                    return new Outcome.NotNow(via + " takes no connection; nothing was sent.");
+                }
+            } catch (StatusRuntimeException e) {
+                return Replies.notSent(e, via, CONNECT);
+            }
+            return call.apply(ClientInterceptors.intercept(channel, login));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.quorate.core.cluster;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// A member that a defragmentation blocks, whoever has started it, or one that cannot be told from such a member. It
+/// answers no call of etcd's API, not even Status. It still serves its metrics, and it still votes.
+public record BlockedMember(Member member, boolean certain) {
+    /// Needs the members' metrics in the look. Without them, a member that lives and is silent counts as blocked.
+    public static List<BlockedMember> in(ClusterState seen, ClusterHealth.Clear health) {
+        return health.members().stream()
+                .flatMap(member -> of(seen, member).stream())
+                .sorted(Comparator.comparing(blocked -> !blocked.certain()))
+                .toList();
+    }
+
+    /// Returns the endpoints whose metrics report a defragmentation. This needs no quorum.
+    public static List<Url> endpoints(ClusterState seen) {
+        return seen.endpoints().stream()
+                .map(EndpointView::endpoint)
+                .filter(url -> flag(seen, url).orElse(false))
+                .toList();
+    }
+
+    private static Optional<BlockedMember> of(ClusterState seen, Member member) {
+        var view = seen.answeringAs(member.id())
+                .<EndpointView>map(answered -> answered)
+                .or(() -> silent(seen, member));
+        var flag = view.flatMap(found -> flag(seen, found.endpoint()));
+        if (flag.isPresent()) {
+            return Optional.of(new BlockedMember(member, true)).filter(_ -> flag.get());
+        }
+        var mayBe = member.started()
+                && member.voter()
+                && view.filter(EndpointView.Answered.class::isInstance).isEmpty()
+                && hasPeers(seen, member)
+                        .orElseGet(() -> view.map(found -> listens(seen, found)).orElse(true));
+        return Optional.of(new BlockedMember(member, false)).filter(_ -> mayBe);
+    }
+
+    /// Members may share a host, so the port decides where it can.
+    private static Optional<EndpointView> silent(ClusterState seen, Member member) {
+        return seen.endpoints().stream()
+                .filter(view -> view instanceof EndpointView.Silent
+                        && member.isAt(view.endpoint().address()))
+                .max(Comparator.comparing(view -> member.clientUrls().stream()
+                        .anyMatch(url -> url.port() == view.endpoint().port())));
+    }
+
+    private static Optional<Boolean> flag(ClusterState seen, Url endpoint) {
+        return seen.exam()
+                .of(endpoint)
+                .flatMap(Vitals::latest)
+                .flatMap(sample -> sample.of(Metric.DEFRAGMENTING))
+                .map(value -> value > 0);
+    }
+
+    /// Whether another member is connected to it; empty if none tells.
+    private static Optional<Boolean> hasPeers(ClusterState seen, Member member) {
+        return seen.exam().endpoints().values().stream()
+                .flatMap(vitals -> vitals.latest().stream())
+                .flatMap(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).stream())
+                .map(active -> active > 0)
+                .reduce(Boolean::logicalOr);
+    }
+
+    private static boolean listens(ClusterState seen, EndpointView view) {
+        var port = seen.exam().of(view.endpoint()).orElse(Vitals.NONE).clientPort();
+        return !(view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.REFUSED)
+                && !(port instanceof Contact.Refused || port instanceof Contact.Unreachable);
+    }
+
+    /// A clause.
+    public String words() {
+        return member.where() + (certain ? " is being defragmented" : " does not answer me, and may be defragmenting");
+    }
+}

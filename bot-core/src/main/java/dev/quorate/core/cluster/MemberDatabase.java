@@ -1,0 +1,148 @@
+package dev.quorate.core.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The database of a member that answers, and what a defragmentation of it takes.
+public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answered view) {
+    /// The pace of a defragmentation on an ordinary SSD; see docs/measurements.md.
+    private static final long BYTES_A_SECOND = 150L << 20;
+
+    private static final long REVISIONS_A_SECOND = 400_000;
+    private static final Duration AT_LEAST = Duration.ofMillis(100);
+
+    /// An earlier defragmentation may have had far more to copy, so it counts only up to this factor.
+    private static final int SLOWEST = 8;
+
+    /// The log may need a new segment meanwhile, and the new file grows in steps of 16 MiB.
+    private static final long SPARE_BYTES = 80L << 20;
+
+    private static final long WORTH_BYTES = 16L << 20;
+    private static final long ALWAYS_WORTH_BYTES = 1L << 30;
+
+    /// kubeadm's liveness probe kills etcd after 8 failures of 15 s.
+    public static final Duration PROBE = Duration.ofMinutes(2);
+
+    /// Returns those of the healthy voters.
+    public static List<MemberDatabase> ofVoters(ClusterState seen, ClusterHealth.Clear health) {
+        return health.healthyVoters().stream()
+                .flatMap(member -> of(seen, member).stream())
+                .toList();
+    }
+
+    public static Optional<MemberDatabase> of(ClusterState seen, Member member) {
+        return seen.answeringAs(member.id()).map(view -> new MemberDatabase(seen, member, view));
+    }
+
+    /// Whether Kubernetes keeps its data in this cluster; empty if nothing has told.
+    public static Optional<Boolean> servesKubernetes(ClusterState seen) {
+        return seen.hosts().stream().flatMap(host -> host.unit().stream()).anyMatch(HostView.UnitFacts::isPod)
+                ? Optional.of(true)
+                : seen.exam().endpoints().values().stream()
+                        .flatMap(vitals -> vitals.contents().kubernetes().stream())
+                        .reduce(Boolean::logicalOr);
+    }
+
+    public String where() {
+        return member.where();
+    }
+
+    public Url endpoint() {
+        return view.endpoint();
+    }
+
+    public Version version() {
+        return view.status().version();
+    }
+
+    public long fileBytes() {
+        return view.status().dbBytes();
+    }
+
+    /// etcd before 3.4 does not say how much is in use.
+    public long usedBytes() {
+        return view.status().dbInUseBytes() == 0 ? fileBytes() : view.status().dbInUseBytes();
+    }
+
+    public long freeBytes() {
+        return Math.max(0, fileBytes() - usedBytes());
+    }
+
+    public Optional<Long> quota() {
+        return vitals().quota();
+    }
+
+    /// Whether this many bytes are at least this percentage of the quota. False if the quota is not known.
+    public boolean fills(long bytes, int percent) {
+        return quota().filter(quota -> 100 * bytes >= percent * quota).isPresent();
+    }
+
+    /// etcd uses free pages again, so a pause pays only for many of them, or near the quota.
+    public boolean isWorthShrinkingTo(long bytes) {
+        var freed = fileBytes() - bytes;
+        return freed >= ALWAYS_WORTH_BYTES
+                || (freed >= WORTH_BYTES && 4 * freed >= fileBytes())
+                || (fills(fileBytes(), 80) && 10 * freed >= fileBytes());
+    }
+
+    public Optional<Usage> usage() {
+        return vitals().contents().usage();
+    }
+
+    public Optional<Long> metric(Metric metric) {
+        return vitals().latest().flatMap(sample -> sample.of(metric));
+    }
+
+    private Vitals vitals() {
+        return seen.exam().of(endpoint()).orElse(Vitals.NONE);
+    }
+
+    /// A defragmentation keeps its member blocked until every such reader has finished.
+    public boolean sendsSnapshot() {
+        return metric(Metric.SNAPSHOTS_BEGUN).orElse(0L)
+                > metric(Metric.SNAPSHOTS_ENDED).orElse(0L);
+    }
+
+    /// The free bytes on its data disk; empty if the disk cannot be seen.
+    public Optional<Long> diskBytes() {
+        return seen.facts(endpoint().address())
+                .filter(facts ->
+                        facts.data().filter(HostView.DataDirectory::hasMember).isPresent())
+                .map(HostView.Facts::freeBytes);
+    }
+
+    /// The old file goes only when the new one is complete.
+    public static long diskNeededFor(long usedBytes) {
+        return usedBytes + usedBytes / 10 + SPARE_BYTES;
+    }
+
+    /// Foretells for how long the member is blocked while it copies this much. Its own earlier defragmentations count
+    /// where they were slower than an ordinary disk.
+    public Duration pauseFor(long bytes) {
+        var keys = metric(Metric.KEYS).orElse(0L);
+        var history =
+                Math.max(0, view.status().revision() - metric(Metric.COMPACTED).orElse(Long.MAX_VALUE));
+        var share = Math.min(1, bytes / (double) Math.max(1, usedBytes()));
+        // A restore may let revisions jump, so their number alone proves no entries.
+        var revisions = Math.min(bytes / 64, Math.max(keys, Math.round((keys + history) * share)));
+        var usual = AT_LEAST.toMillis() + 1000 * bytes / BYTES_A_SECOND + 1000 * revisions / REVISIONS_A_SECOND;
+        var earlier = 1000
+                * metric(Metric.DEFRAG_SECONDS).orElse(0L)
+                / Math.max(1, metric(Metric.DEFRAGS).orElse(1L));
+        return Duration.ofMillis(Math.clamp(earlier, usual, SLOWEST * usual));
+    }
+
+    /// Whether kubelet may kill it during a pause this long. A foretold pause can be off by a factor of two. Where
+    /// the host cannot be seen, any etcd of Kubernetes may be a pod of kubeadm.
+    public boolean outlastsProbe(Duration pause) {
+        var isProbed = seen.facts(endpoint().address())
+                .map(facts -> switch (facts.owner()) {
+                    case HostView.Unit(var unit) -> unit.isPod();
+                    case HostView.Foreign(var name) -> name.contains("kubelet");
+                    case HostView.Nobody _ -> false;
+                })
+                .orElseGet(() -> servesKubernetes(seen).orElse(false));
+        return isProbed && pause.multipliedBy(2).compareTo(PROBE) > 0;
+    }
+}

@@ -1,0 +1,132 @@
+package dev.quorate.core.database;
+
+import dev.quorate.core.cluster.Usage;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/// Adds up what fills a database, in memory that does not grow with it.
+///
+/// The changes are read from the newest to the oldest, so the first one of a key is its live value, and all others are
+/// history. Only keys that may have an older change are remembered, by a hash. If even these are too many, the keys
+/// are split by their hash, and the file is read once for each share.
+public final class KeyUsage {
+    /// 32 MiB, for three million keys.
+    private static final int MOST_SLOTS = 1 << 22;
+
+    private static final int MOST_SHARES = 256;
+
+    /// The key of a deletion has a `t` after its revision.
+    private static final int REVISION_BYTES = 17;
+
+    /// Enough for a usual key and the numbers that follow it.
+    private static final int START = 320;
+
+    private static final int PIECE = 32 * 1024;
+
+    private final long compacted;
+    private final int shares;
+    private final int share;
+    private final Prefixes prefixes;
+    private final HashSet64 seen;
+
+    private KeyUsage(long compacted, int shares, int share, Prefixes prefixes, int mostSlots) {
+        this.compacted = compacted;
+        this.shares = shares;
+        this.share = share;
+        this.prefixes = prefixes;
+        this.seen = new HashSet64(mostSlots);
+    }
+
+    /// Throws if the bytes cannot be read.
+    public static Usage of(Bytes file) throws IOException {
+        return of(file, MOST_SLOTS);
+    }
+
+    static Usage of(Bytes file, int mostSlots) throws IOException {
+        try {
+            var bolt = BoltFile.open(file);
+            var keys = bolt.bucket("key").orElseThrow(() -> new Damage("it has no keys of etcd"));
+            var meta = bolt.bucket("meta").orElseThrow(() -> new Damage("it has no numbers of etcd"));
+            // The two meta pages and the list of buckets.
+            var used = 3L;
+            for (var bucket : bolt.buckets()) {
+                used += bucket.pages();
+            }
+            var free = Math.max(0, bolt.pages() - used) * bolt.pageSize();
+            for (var shares = 1; shares <= MOST_SHARES; shares *= 4) {
+                var prefixes = inShares(keys, EtcdDatabase.number(meta, "finishedCompactRev"), shares, mostSlots);
+                if (prefixes.isPresent()) {
+                    return new Usage.Read(
+                            bolt.pages() * bolt.pageSize(), free, prefixes.get().all());
+                }
+            }
+            return new Usage.Unread("it has too many keys");
+        } catch (Damage e) {
+            return new Usage.Unread("its database is damaged: " + e.getMessage());
+        }
+    }
+
+    /// Empty if a share has too many keys.
+    private static Optional<Prefixes> inShares(Bucket keys, long compacted, int shares, int mostSlots)
+            throws IOException {
+        var prefixes = new Prefixes();
+        try {
+            for (var share = 0; share < shares; share++) {
+                keys.backward(new KeyUsage(compacted, shares, share, prefixes, mostSlots)::count);
+            }
+            return Optional.of(prefixes);
+        } catch (HashSet64.Full _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The value is `KeyValue{key=1, create_revision=2, ...}`, and Go writes the fields in that order.
+    private void count(BucketEntry entry) throws IOException {
+        var start = entry.value(0, START);
+        var length = keyLength(start);
+        var hash = hash(entry, start, length);
+        if (Long.remainderUnsigned(hash >>> 32, shares) != share) {
+            return;
+        }
+        var revision = EtcdDatabase.first(entry.key());
+        var after = start.position() + length;
+        var created = ProtoFields.of(entry.value(after, 1 + Long.BYTES + 2)).number(2);
+        // Before a key's creation comes at most its deletion, which is never live and is remembered itself.
+        var isOldest = created == revision || revision <= compacted;
+        var isNewest = isOldest ? !seen.has(hash) : seen.add(hash);
+        var isLive = isNewest && entry.key().remaining() == REVISION_BYTES;
+        prefixes.add(start.slice(start.position(), (int) Math.min(length, start.remaining())), entry.bytes(), isLive);
+    }
+
+    /// Leaves the position at the key's first byte.
+    private static long keyLength(ByteBuffer start) throws Damage {
+        try {
+            var length = start.get() == 0x0a ? ProtoFields.varint(start) : -1;
+            if (length >= 0 && length <= Integer.MAX_VALUE) {
+                return length;
+            }
+        } catch (BufferUnderflowException | IllegalArgumentException _) {
+            // The value ends before its key begins.
+        }
+        throw new Damage("a change in it has no key");
+    }
+
+    /// FNV-1a over the whole key, however long, and a last round that spreads its bits.
+    private static long hash(BucketEntry entry, ByteBuffer start, long length) throws IOException {
+        var hash = 0xcbf29ce484222325L;
+        for (var done = 0L; done < length; ) {
+            var piece = entry.value(start.position() + done, (int) Math.min(PIECE, length - done));
+            if (!piece.hasRemaining()) {
+                throw new Damage("a key in it is longer than its change");
+            }
+            done += piece.remaining();
+            while (piece.hasRemaining()) {
+                hash = (hash ^ Byte.toUnsignedLong(piece.get())) * 0x100000001b3L;
+            }
+        }
+        hash = (hash ^ (hash >>> 33)) * 0xff51afd7ed558ccdL;
+        return hash ^ (hash >>> 33);
+    }
+}

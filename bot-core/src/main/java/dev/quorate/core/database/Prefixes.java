@@ -1,0 +1,127 @@
+package dev.quorate.core.database;
+
+import dev.quorate.core.cluster.Usage;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Adds up bytes by the prefix of their keys. Clients choose the keys, so a prefix has only plain words, never has the
+/// key's last part, and their number is limited.
+final class Prefixes {
+    private static final String WITHOUT = "(keys without a prefix)";
+    private static final String OTHERS = "(other prefixes)";
+    private static final String HIDDEN = "*";
+
+    private static final int MOST_FIRST_PARTS = 2000;
+    private static final int MOST_BELOW_ONE = 500;
+    private static final int MOST = 20_000;
+    private static final int LONGEST_PART = 48;
+
+    /// From this length on, a run of letters and digits may be a token or an id.
+    private static final int ID = 8;
+
+    private final Map<String, Sum> sums = new HashMap<>();
+
+    /// How many prefixes each first part has.
+    private final Map<String, Integer> below = new HashMap<>();
+
+    private static final class Sum {
+        private long keys;
+        private long live;
+        private long history;
+    }
+
+    /// `key` may be only the start of the key.
+    void add(ByteBuffer key, long bytes, boolean isLive) {
+        var sum = sums.computeIfAbsent(
+                admitted(parts(StandardCharsets.ISO_8859_1.decode(key).toString())), _ -> new Sum());
+        if (isLive) {
+            sum.keys++;
+            sum.live += bytes;
+        } else {
+            sum.history += bytes;
+        }
+    }
+
+    List<Usage.Prefix> all() {
+        return sums.entrySet().stream()
+                .map(one -> new Usage.Prefix(
+                        one.getKey(), one.getValue().keys, one.getValue().live, one.getValue().history))
+                .toList();
+    }
+
+    /// What has no room under its own name is counted under a shorter one.
+    private String admitted(List<String> parts) {
+        var name = parts.isEmpty() ? WITHOUT : String.join("", parts);
+        if (parts.isEmpty() || sums.containsKey(name)) {
+            return name;
+        }
+        var first = parts.getFirst();
+        if (!below.containsKey(first) && below.size() >= MOST_FIRST_PARTS) {
+            return OTHERS;
+        }
+        var count = below.merge(first, 1, (known, _) -> Math.min(known, MOST_BELOW_ONE) + 1);
+        return count == 1 || (count <= MOST_BELOW_ONE && sums.size() < MOST)
+                ? name
+                : first + HIDDEN + first.charAt(first.length() - 1);
+    }
+
+    /// Returns the first two parts with their separators. Kubernetes puts the API group of a custom resource before
+    /// its kind, so that gets a third.
+    private static List<String> parts(String key) {
+        var separator = key.indexOf('/') >= 0 ? '/' : ':';
+        var parts = new ArrayList<String>();
+        var from = key.startsWith("/") ? 1 : 0;
+        while (parts.size() < 2
+                || (parts.size() == 2
+                        && parts.getFirst().equals("/registry/")
+                        && parts.getLast().contains("."))) {
+            var end = key.indexOf(separator, from);
+            if (end < 0 || end == key.length() - 1) {
+                break;
+            }
+            var part = key.substring(from, end);
+            parts.add((parts.isEmpty() && from == 1 ? "/" : "") + (isWord(part) ? part : HIDDEN) + separator);
+            if (isAboutSecrets(part)) {
+                break;
+            }
+            from = end + 1;
+        }
+        return parts;
+    }
+
+    /// What follows such a part may be the name of a secret, or the secret itself.
+    private static boolean isAboutSecrets(String part) {
+        var lower = part.toLowerCase(Locale.ROOT);
+        return Stream.of("secret", "token", "passw", "credential", "session").anyMatch(lower::contains);
+    }
+
+    private static boolean isWord(String part) {
+        if (part.isEmpty() || part.length() > LONGEST_PART) {
+            return false;
+        }
+        var run = 0;
+        var unusual = 0;
+        for (var at = 0; at < part.length(); at++) {
+            var letter = part.charAt(at);
+            if (letter == '.' || letter == '-' || letter == '_') {
+                run = 0;
+                unusual = 0;
+            } else if (letter > 'z' || !Character.isLetterOrDigit(letter)) {
+                return false;
+            } else {
+                run++;
+                unusual += Character.isLowerCase(letter) ? 0 : 1;
+                if (run >= ID && unusual > 2) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+}

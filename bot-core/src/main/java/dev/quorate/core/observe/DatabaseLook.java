@@ -1,0 +1,117 @@
+package dev.quorate.core.observe;
+
+import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.Metrics;
+import dev.quorate.core.cluster.MetricsUrls;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Runbook;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+
+/// Adds to a look what compacting and defragmenting depend on. It needs no login on any host.
+public record DatabaseLook(Watched cluster) {
+    private static final Duration METRICS = Duration.ofSeconds(2);
+
+    /// Somebody who asks what fills the database waits for a snapshot of any size.
+    private static final Duration FOR_AN_ANSWER = Duration.ofMinutes(20);
+
+    /// A plan can do without. Writes may be refused while it is made, so it waits only for a database that is not far
+    /// beyond etcd's default quota.
+    private static final Duration FOR_A_PLAN = Duration.ofSeconds(40);
+
+    private static final long LARGEST_FOR_A_PLAN = 2560L << 20;
+
+    /// Prepares the look for planning.
+    public ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
+        if (!runbook.details().contains(Detail.DATABASES) && !runbook.details().contains(Detail.USAGE)) {
+            return seen;
+        }
+        var sampled = sampled(seen);
+        return source(sampled)
+                .filter(one -> runbook.details().contains(Detail.USAGE) && one.fileBytes() <= LARGEST_FOR_A_PLAN)
+                .map(one -> withUsage(one, FOR_A_PLAN))
+                .orElse(sampled);
+    }
+
+    /// Adds what fills the database, unless a snapshot would be in the way of a run or a defragmentation.
+    ClusterState withUsage(ClusterState seen) throws InterruptedException {
+        var sampled = sampled(seen);
+        return source(sampled).map(one -> withUsage(one, FOR_AN_ANSWER)).orElse(sampled);
+    }
+
+    ClusterState sampled(ClusterState seen) throws InterruptedException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var asked = seen.endpoints().stream()
+                    .map(view -> threads.submit(() -> Map.entry(view.endpoint(), vitals(view, seen))))
+                    .toList();
+            return with(seen, Observer.all(asked));
+        }
+    }
+
+    private Vitals vitals(EndpointView view, ClusterState seen) {
+        var url = view.endpoint();
+        var other = view instanceof EndpointView.Answered ? Vitals.Part.KUBERNETES : Vitals.Part.CONNECTION;
+        var fresh = cluster.etcd().vitals(url, Set.of(Vitals.Part.METRICS, other), METRICS);
+        var samples = fresh.samples().isEmpty() ? elsewhere(url, seen) : fresh.samples();
+        return seen.exam()
+                .of(url)
+                .map(known -> known.clientPort() instanceof Contact.Untried ? known.completedBy(fresh) : known)
+                .orElse(fresh)
+                .sampled(samples)
+                .holding(fresh.contents());
+    }
+
+    private List<Metrics> elsewhere(Url endpoint, ClusterState seen) {
+        return seen.unit(endpoint.address()).stream()
+                .flatMap(unit -> MetricsUrls.of(unit).reachedAt(endpoint.host()).stream())
+                .flatMap(url -> cluster.etcd().vitals(url, Set.of(Vitals.Part.METRICS), METRICS).samples().stream())
+                .toList();
+    }
+
+    /// Prefers a follower, because sending a snapshot puts load on the member.
+    private static Optional<MemberDatabase> source(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                        && health.isAll(Generation.V3)
+                        && BlockedMember.endpoints(seen).isEmpty()
+                        && seen.exam()
+                                .underWay()
+                                .filter(run -> run.state() == OpenRun.State.RUNNING)
+                                .isEmpty()
+                ? MemberDatabase.ofVoters(seen, health).stream()
+                        .min(Comparator.comparing(one -> one.member().id().equals(health.leader())))
+                : Optional.empty();
+    }
+
+    private ClusterState withUsage(MemberDatabase source, Duration deadline) {
+        var usage = cluster.etcd()
+                .vitals(source.endpoint(), Set.of(Vitals.Part.USAGE), deadline)
+                .contents()
+                .usage();
+        var known = source.seen().exam().of(source.endpoint()).orElse(Vitals.NONE);
+        var contents = new Contents(known.contents().kubernetes(), usage);
+        return with(source.seen(), List.of(Map.entry(source.endpoint(), known.holding(contents))));
+    }
+
+    private static ClusterState with(ClusterState seen, List<Map.Entry<Url, Vitals>> read) {
+        var all = new HashMap<>(seen.exam().endpoints());
+        read.forEach(one -> all.put(one.getKey(), one.getValue()));
+        return seen.with(new Examination(seen.exam().hosts(), all, seen.exam().runs()));
+    }
+}

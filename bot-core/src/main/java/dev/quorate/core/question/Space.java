@@ -1,0 +1,156 @@
+package dev.quorate.core.question;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.detect.Refilling;
+import dev.quorate.core.finding.Question;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Report.Row;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// `space`: what fills the database, by the prefix of the keys, and what would help.
+record Space() implements Question {
+    private static final int MOST_PREFIXES = 12;
+
+    /// A part below this percentage of the file is not worth a plan.
+    private static final int NOTABLE = 25;
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("space");
+    }
+
+    @Override
+    public String summary() {
+        return "what fills the database, by key prefix, and what would help";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.USAGE);
+    }
+
+    @Override
+    public Report answer(Optional<Target> member, ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return unread(seen, "I see no member with a quorum", "diagnose");
+        }
+        var source = MemberDatabase.ofVoters(seen, health).stream()
+                .filter(one -> one.usage().isPresent())
+                .findFirst();
+        if (source.isEmpty()) {
+            return unread(seen, whyNot(seen, health), "size");
+        }
+        return switch (source.get().usage().orElseThrow()) {
+            case Usage.Unread(var why) ->
+                unread(seen, "I got no snapshot of " + source.get().where() + ": " + why, "size");
+            case Usage.Read usage -> report(source.get(), health, usage);
+        };
+    }
+
+    private static String whyNot(ClusterState seen, ClusterHealth.Clear health) {
+        if (health.isAll(Generation.V2)) {
+            return "etcd 2 has no database file";
+        }
+        if (!BlockedMember.endpoints(seen).isEmpty()) {
+            return BlockedMember.endpoints(seen).getFirst().host()
+                    + " is being defragmented. Ask again when it answers";
+        }
+        return seen.exam().underWay().isPresent()
+                ? "A snapshot could hold up the plan that is running. Ask again when it is over"
+                : "No member sent me a snapshot in time";
+    }
+
+    private static Report unread(ClusterState seen, String why, String next) {
+        return Report.of(List.of(Row.headline("I cannot tell what fills " + seen.name() + "."), Row.text(why + ".")))
+                .offering(List.of(next));
+    }
+
+    private static Report report(MemberDatabase source, ClusterHealth.Clear health, Usage.Read usage) {
+        var rows = new ArrayList<Row>();
+        rows.add(Row.headline("The database of " + source.seen().name() + " has " + Amounts.bytes(usage.fileBytes())
+                + source.quota()
+                        .map(quota -> ", " + 100 * usage.fileBytes() / quota + "% of its quota")
+                        .orElse("")
+                + (health.isFull() ? ". Writes are refused (alarm NOSPACE)." : ".")));
+        rows.add(Row.text("On " + source.where() + ": " + Amounts.bytes(usage.liveBytes()) + " live, "
+                + Amounts.bytes(usage.historyBytes()) + " history, " + Amounts.bytes(usage.freeBytes()) + " free, "
+                + Amounts.bytes(usage.otherBytes()) + " overhead."));
+        if (!usage.prefixes().isEmpty()) {
+            rows.add(Row.GAP);
+            rows.add(columns("live", "history", "keys", "prefix"));
+            shown(usage.prefixes())
+                    .forEach(one -> rows.add(columns(
+                            Amounts.bytes(one.liveBytes()),
+                            Amounts.bytes(one.historyBytes()),
+                            String.format(Locale.ROOT, "%,d", one.keys()),
+                            one.name())));
+        }
+        rows.add(Row.GAP);
+        var command = help(source, health, usage, rows);
+        command.ifPresent(text -> rows.add(Row.command(text)));
+        return Report.of(rows).offering(command.stream().toList());
+    }
+
+    private static Row columns(String live, String history, String keys, String prefix) {
+        return Row.columns(String.format(Locale.ROOT, "%8s  %8s  %10s  %s", live, history, keys, prefix));
+    }
+
+    private static List<Usage.Prefix> shown(List<Usage.Prefix> all) {
+        if (all.size() <= MOST_PREFIXES + 1) {
+            return all;
+        }
+        var rest = all.subList(MOST_PREFIXES, all.size());
+        var shown = new ArrayList<>(all.subList(0, MOST_PREFIXES));
+        shown.add(new Usage.Prefix(
+                "(all other keys)",
+                rest.stream().mapToLong(Usage.Prefix::keys).sum(),
+                rest.stream().mapToLong(Usage.Prefix::liveBytes).sum(),
+                rest.stream().mapToLong(Usage.Prefix::historyBytes).sum()));
+        return shown;
+    }
+
+    /// Adds what would help, and returns the command for it.
+    private static Optional<String> help(
+            MemberDatabase source, ClusterHealth.Clear health, Usage.Read usage, List<Row> rows) {
+        var seen = source.seen();
+        var used = usage.fileBytes() - usage.freeBytes();
+        var hasHistory = 100 * (used - usage.leastBytes()) >= NOTABLE * usage.fileBytes()
+                && source.isWorthShrinkingTo(usage.leastBytes());
+        var isLeftToKubernetes = MemberDatabase.servesKubernetes(seen).orElse(false) && !health.isFull();
+        if (source.fills(usage.leastBytes(), 80)) {
+            rows.add(Row.text(
+                    "Live keys take most of the quota, and no compaction frees them. Delete those that nobody needs,"
+                            + " or raise "
+                            + Refilling.quota(seen) + " on every member." + (health.isFull() ? " Then:" : "")));
+            return Optional.of("free space").filter(_ -> health.isFull());
+        }
+        if (hasHistory) {
+            rows.add(Row.text(Refilling.advice(seen)));
+        }
+        if (health.isFull() || (hasHistory && !isLeftToKubernetes)) {
+            rows.add(Row.text(
+                    "Compacting and defragmenting would leave about " + Amounts.bytes(usage.leastBytes()) + ":"));
+            return Optional.of("free space");
+        }
+        if (source.isWorthShrinkingTo(used)) {
+            rows.add(Row.text("etcd uses free pages again. Defragmenting would give " + Amounts.bytes(usage.freeBytes())
+                    + " back to the disk:"));
+            return Optional.of("defragment cluster");
+        }
+        rows.add(Row.text("No plan would free enough to be worth a pause."));
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Target;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
+import java.util.List;
+import java.util.Set;
+
+/// Gives the free pages of one voter's database back to its disk.
+public final class DefragmentMember implements Runbook {
+    @Override
+    public String name() {
+        return "defragment-member";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("defragment member X:MEMBER");
+    }
+
+    @Override
+    public String summary() {
+        return "shrink the database file of one member";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.DATABASES);
+    }
+
+    @Override
+    public boolean touchesMembers() {
+        return false;
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+        return Pauses.planned(ask, seen, now -> switch (ask.target("X").in(now.health(), now.hostNames())) {
+            case Target.None(var refusal) -> refusal;
+            case Target.One(var member) -> planFor(now, member);
+        });
+    }
+
+    private static Planned planFor(PlanContext now, Member member) {
+        var at = member.where();
+        var refusals = new Refusals("I did not plan to defragment " + at + ".");
+        if (member.learner()) {
+            return refusals.no(
+                    at + " is a learner, and etcd defragments only voters.",
+                    "Ask again once it is a voter. `members` shows its role.");
+        }
+        return now.health().healthy(member)
+                ? Defragment.plan(
+                        now, "defragment member " + at + " in " + now.ask().cluster(), List.of(member))
+                : refusals.no(at + " is not healthy.", "Ask `diagnose " + at + "`.");
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Runbook;
+import java.util.Set;
+
+/// Makes room below the quota: compacts, defragments, disarms NOSPACE, and proves that with a write. Unlike
+/// `defragment cluster` it does not wait for a member that is down, because writes may be refused meanwhile.
+public final class FreeSpace implements Runbook {
+    @Override
+    public String name() {
+        return "free-space";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("free space");
+    }
+
+    @Override
+    public String summary() {
+        return "compact, defragment and disarm the alarm NOSPACE";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.USAGE);
+    }
+
+    @Override
+    public boolean touchesMembers() {
+        return false;
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+        return Pauses.planned(ask, seen, now -> new Freeing(now).planned());
+    }
+}

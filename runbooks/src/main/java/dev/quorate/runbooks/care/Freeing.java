@@ -1,0 +1,185 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.Usage;
+import dev.quorate.core.detect.Refilling;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.SpaceCheck;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The plan of `free space` for one look.
+final class Freeing {
+    /// With less room than the rest, the alarm is back at once.
+    private static final int FULL_PERCENT = 97;
+
+    private final PlanContext now;
+    private final ClusterHealth.Clear health;
+    private final Refusals refusals;
+    private final List<MemberDatabase> voters;
+    private final Optional<Usage.Read> usage;
+
+    /// Kubernetes compacts to a revision that its own caches have passed. But it first writes that revision down, so
+    /// under NOSPACE it cannot.
+    private final boolean compacts;
+
+    Freeing(PlanContext now) {
+        this.now = now;
+        health = now.health();
+        refusals = new Refusals("I did not plan to free space in " + now.ask().cluster() + ".");
+        voters = MemberDatabase.ofVoters(now.seen(), health);
+        usage = voters.stream()
+                .flatMap(one -> one.usage().stream())
+                .flatMap(found -> found instanceof Usage.Read read ? Stream.of(read) : Stream.empty())
+                .findFirst();
+        compacts = health.isFull()
+                || (isWithoutKubernetes()
+                        && usage.filter(read -> read.historyBytes() == 0).isEmpty());
+    }
+
+    private boolean isWithoutKubernetes() {
+        return MemberDatabase.servesKubernetes(now.seen()).equals(Optional.of(false));
+    }
+
+    Planned planned() {
+        var isKnown = !compacts || usage.isPresent();
+        var worthIt = voters.stream()
+                .filter(one -> health.isFull() || !isKnown || one.isWorthShrinkingTo(left(one)))
+                .toList();
+        var pauses = isKnown ? Pauses.of(now, worthIt, this::left) : Pauses.unsure(now, worthIt);
+        return liveDataFills()
+                .or(this::fullLearner)
+                .or(() -> pauses.isEmpty() ? Optional.of(nothingToFree()) : pauses.refusal(refusals))
+                .<Planned>map(refusal -> refusal)
+                .orElseGet(() -> now.planWithoutComparison(
+                        "free space in " + now.ask().cluster(), List.of(), remarks(pauses), steps(pauses)));
+    }
+
+    /// The bytes that this member will have to copy.
+    private long left(MemberDatabase one) {
+        return usage.filter(_ -> compacts)
+                .map(read -> Math.min(one.usedBytes(), read.leastBytes()))
+                .orElse(one.usedBytes());
+    }
+
+    /// Nobody should give up the history for a plan that cannot end the alarm.
+    private Optional<Refusal> liveDataFills() {
+        return usage.filter(_ -> health.isFull())
+                .flatMap(read -> voters.stream()
+                        .filter(one -> one.fills(read.leastBytes(), FULL_PERCENT))
+                        .findFirst()
+                        .map(one -> refusals.no(
+                                "Live keys take " + Amounts.bytes(read.leastBytes()) + ", and the quota of "
+                                        + one.where() + " is "
+                                        + Amounts.bytes(one.quota().orElseThrow()) + ". No compaction frees them.",
+                                "Raise " + Refilling.quota(now.seen())
+                                        + " on every member, and restart one after the other. Or delete keys, which"
+                                        + " etcd still allows: `space` shows the largest prefixes. Then ask `free"
+                                        + " space` again.")));
+    }
+
+    /// Any member whose file is full raises the alarm at the next write.
+    private Optional<Refusal> fullLearner() {
+        return health.learners().stream()
+                .flatMap(learner -> MemberDatabase.of(now.seen(), learner).stream())
+                .filter(one -> health.isFull() && one.fills(one.fileBytes(), FULL_PERCENT))
+                .findFirst()
+                .map(one -> refusals.no(
+                        "The database of the learner " + one.where() + " is full too, and etcd defragments only voters."
+                                + " It would raise the alarm again.",
+                        "Ask `remove member " + one.where() + "`, then `free space`. Add it again afterwards."));
+    }
+
+    private Refusal nothingToFree() {
+        var fullest = voters.stream()
+                .max(Comparator.comparingLong(MemberDatabase::fileBytes))
+                .orElseThrow();
+        return refusals.no(
+                "It would free only " + Amounts.bytes(fullest.fileBytes() - left(fullest)) + " of "
+                        + Amounts.bytes(fullest.fileBytes()) + ", and no alarm is raised."
+                        + leftToKubernetes().map(" "::concat).orElse(""),
+                "Ask `space` to see what fills the database.");
+    }
+
+    private Optional<String> leftToKubernetes() {
+        return compacts || isWithoutKubernetes()
+                ? Optional.empty()
+                : Optional.of(
+                        MemberDatabase.servesKubernetes(now.seen()).isPresent()
+                                ? "I leave compaction to Kubernetes."
+                                : "I do not compact, because I could not tell whether Kubernetes does that here.");
+    }
+
+    private List<String> remarks(Pauses pauses) {
+        var remarks = new ArrayList<String>();
+        if (health.isFull()) {
+            remarks.add(Plan.CAUSE + "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
+        }
+        if (compacts) {
+            remarks.add(
+                    "WARNING: The history before revision " + health.revision() + " is dropped. A client that watches"
+                            + " or reads from an older revision has to start over."
+                            + (MemberDatabase.servesKubernetes(now.seen()).orElse(false)
+                                    ? " Kubernetes cannot compact while the alarm is raised; its API servers list anew."
+                                    : ""));
+        }
+        leftToKubernetes().ifPresent(remarks::add);
+        remarks.addAll(pauses.remarks());
+        remarks.addAll(pauses.leftOut());
+        health.voters().stream()
+                .filter(member -> !health.healthy(member) && health.isFull())
+                .forEach(down -> remarks.add(Plan.AFTERWARDS + down.where() + " keeps its full database. When it is"
+                        + " back, it can raise the alarm again. Then ask `free space` once more."));
+        remarks.add(Plan.AFTERWARDS + Refilling.advice(now.seen()));
+        return remarks;
+    }
+
+    private List<Step> steps(Pauses pauses) {
+        var steps = new ArrayList<Step>();
+        if (compacts) {
+            pauses.members().forEach(one -> steps.add(compact(one, steps.isEmpty())));
+        }
+        steps.addAll(pauses.steps());
+        steps.add(new Step(
+                "Disarm the alarm NOSPACE" + (health.isFull() ? "" : " if it is raised"),
+                Risk.CHANGING,
+                now.ask().cluster().value(),
+                new SpaceCheck.BelowQuota(),
+                new Action.DisarmNoSpace(),
+                new SpaceCheck.Disarmed(),
+                new Undo.NotNeeded(),
+                30));
+        steps.add(VerifySteps.that(
+                now.ask(), "Verify that a write succeeds", new SpaceCheck.TakesWrites(voters.size()), 60));
+        return steps;
+    }
+
+    /// The first call compacts all members. Each works at its own pace, and a defragmentation would copy whatever it
+    /// has not removed yet. So the others are asked too.
+    private Step compact(MemberDatabase one, boolean isFirst) {
+        return new Step(
+                isFirst ? "Compact to revision " + health.revision() : "Wait until " + one.where() + " has compacted",
+                isFirst ? Risk.DESTRUCTIVE : Risk.CHANGING,
+                one.where(),
+                new ClusterCheck.HealthyVoters(voters.size()),
+                new Action.Compact(one.endpoint(), health.revision()),
+                new SpaceCheck.Compacted(one.member().id(), health.revision()),
+                isFirst ? new Undo.Impossible("compacted revisions do not come back") : new Undo.NotNeeded(),
+                1800);
+    }
+}

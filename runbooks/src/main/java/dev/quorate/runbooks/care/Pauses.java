@@ -1,0 +1,282 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberDatabase;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.SpaceCheck;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/// The defragmentations of one plan, the followers first: whether they may happen, their steps, and what the card says.
+///
+/// - `areSure`: false if a compaction comes first and nobody knows what it leaves. The sizes are upper bounds then.
+record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
+
+    /// kube-apiserver fails its own check of etcd after this.
+    private static final Duration API_SERVER = Duration.ofSeconds(2);
+
+    /// `bytes` is what the member has to copy.
+    record Pause(MemberDatabase of, long bytes) {
+        Duration time() {
+            return of.pauseFor(bytes);
+        }
+    }
+
+    static Pauses of(PlanContext now, List<MemberDatabase> members, ToLongFunction<MemberDatabase> copied) {
+        var order = Comparator.comparing((MemberDatabase one) -> now.leads(one.member()))
+                .thenComparing(MemberDatabase::where);
+        return new Pauses(
+                now,
+                members.stream()
+                        .sorted(order)
+                        .map(one -> new Pause(one, copied.applyAsLong(one)))
+                        .toList(),
+                true);
+    }
+
+    static Pauses unsure(PlanContext now, List<MemberDatabase> members) {
+        return new Pauses(now, of(now, members, MemberDatabase::usedBytes).all(), false);
+    }
+
+    /// Makes the plan unless something forbids every defragmentation.
+    static Planned planned(Ask ask, ClusterState seen, Function<PlanContext, Planned> plan) {
+        var refusals = Refusals.nothingFor(ask);
+        var blocked = BlockedMember.endpoints(seen);
+        if (!blocked.isEmpty()) {
+            return refusals.no(
+                    blocked.getFirst().host() + " is being defragmented, and I never block two members at once.",
+                    "Wait until it answers again, and do not restart it. Then ask again.");
+        }
+        if (seen.health() instanceof ClusterHealth.Clear health && health.isAll(Generation.V2)) {
+            return refusals.no("etcd 2 has no database file.", "There is nothing to do.");
+        }
+        return Plans.withQuorum(
+                ask,
+                seen,
+                now -> inCluster(now, refusals).<Planned>map(refusal -> refusal).orElseGet(() -> plan.apply(now)));
+    }
+
+    private static Optional<Refusal> inCluster(PlanContext now, Refusals refusals) {
+        if (now.health().isCorrupt()) {
+            return Optional.of(refusals.no(
+                    "The alarm CORRUPT is raised. No database should be rewritten before it is known which one is"
+                            + " right.",
+                    "Ask `diagnose`."));
+        }
+        return BlockedMember.in(now.seen(), now.health()).stream()
+                .findFirst()
+                .map(blocked -> refusals.no(
+                        blocked.words() + ". I never block two members at once.",
+                        "Ask again when it answers. If it stays silent, ask `diagnose "
+                                + blocked.member().where() + "`."));
+    }
+
+    static Refusal notWorthIt(Refusals refusals, List<MemberDatabase> asked) {
+        var best = asked.stream()
+                .max(Comparator.comparingLong(MemberDatabase::freeBytes))
+                .orElseThrow();
+        return refusals.no(
+                "It is not worth a pause: " + best.where() + " would free " + Amounts.bytes(best.freeBytes()) + " of "
+                        + Amounts.bytes(best.fileBytes()) + (asked.size() > 1 ? ", and no member more." : "."),
+                "Ask `space` to see what fills the database.");
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    List<MemberDatabase> members() {
+        return all.stream().map(Pause::of).toList();
+    }
+
+    /// Where sizes are only upper bounds, the checks before each step decide instead.
+    Optional<Refusal> refusal(Refusals refusals) {
+        return all.stream()
+                .flatMap(one ->
+                        disk(one, refusals).or(() -> probe(one, refusals)).or(() -> release(one, refusals)).stream())
+                .findFirst();
+    }
+
+    private Optional<Refusal> disk(Pause one, Refusals refusals) {
+        var needed = MemberDatabase.diskNeededFor(areSure ? one.bytes() : 0);
+        return one.of()
+                .diskBytes()
+                .filter(free -> free < needed)
+                .map(free -> refusals.no(
+                        "The data disk of " + one.of().where() + " has " + Amounts.bytes(free)
+                                + " free. etcd writes a new file" + " before it deletes the old one, and needs "
+                                + (areSure ? "" : "more than ") + Amounts.bytes(needed) + " for that.",
+                        "Make room on that disk, but delete nothing in etcd's `member` directory. Then ask again."));
+    }
+
+    private Optional<Refusal> probe(Pause one, Refusals refusals) {
+        var at = one.of().where();
+        return Optional.of(one)
+                .filter(_ -> areSure && one.of().outlastsProbe(one.time()))
+                .map(_ -> refusals.no(
+                        at + " would not answer for about " + Amounts.seconds(one.time())
+                                + ", or twice as long on a slow disk." + " kubeadm's liveness probe kills etcd after "
+                                + MemberDatabase.PROBE.toSeconds() + " s.",
+                        "Work on one member at a time, while all others are healthy. If etcd is a pod, raise the"
+                                + " probe's `failureThreshold` in "
+                                + Container.MANIFEST + ", which restarts it. Then run `etcdctl --endpoints="
+                                + one.of().endpoint() + " --command-timeout=30m defrag` with your certificates."));
+    }
+
+    /// While writes are refused, the risk is the smaller harm.
+    private Optional<Refusal> release(Pause one, Refusals refusals) {
+        var row = VersionEffect.DEFRAG_CRASH_PARTS_REVISIONS;
+        var version = one.of().version();
+        return Optional.of(version)
+                .filter(_ -> row.in(version) && !now.health().isFull())
+                .map(_ -> refusals.no(
+                        "etcd " + version + " " + row.effect() + " (" + row.source() + ").",
+                        "First install the newest " + version.major() + "." + version.minor()
+                                + ", one member at a time. Then ask again."));
+    }
+
+    List<Step> steps() {
+        var steps = new ArrayList<Step>();
+        for (var one : all) {
+            var member = one.of().member();
+            var heir = heir(member);
+            if (now.leads(member) && heir.isPresent()) {
+                steps.add(handOver(member, heir.get()));
+            }
+            steps.add(new Step(
+                    "Defragment " + member.where(),
+                    Risk.CHANGING,
+                    member.where(),
+                    new SpaceCheck.MayBlock(member.id(), now.health().quorum().healthy()),
+                    new Action.Defragment(
+                            member.id(),
+                            one.of().endpoint(),
+                            heir.map(Member::id).orElse(MemberId.NOBODY),
+                            one.time().toMillis()),
+                    new SpaceCheck.Shrunk(member.id(), one.of().fileBytes()),
+                    new Undo.NotNeeded(),
+                    Math.clamp(10 * one.time().toSeconds(), 300, 3600)));
+        }
+        return steps;
+    }
+
+    /// Prefers a voter that is done or needs no turn, so that the lead moves only once.
+    private Optional<Member> heir(Member member) {
+        var order = members().stream().map(MemberDatabase::member).toList();
+        return now.health().healthyVoters().stream()
+                .filter(other -> !other.equals(member))
+                .filter(other -> Guard.objection(
+                                new Change.MoveLeader(member.id(), other.id()),
+                                now.health(),
+                                other.peerUrls().getFirst())
+                        .isEmpty())
+                .min(Comparator.comparingInt(order::indexOf));
+    }
+
+    private Step handOver(Member leader, Member heir) {
+        return new Step(
+                "Move leadership from " + leader.where() + " to " + heir.where(),
+                Risk.CHANGING,
+                heir.where(),
+                new ClusterCheck.HealthyVoters(now.health().quorum().healthy()),
+                new Action.MoveLeader(leader.id(), heir.id()),
+                new ClusterCheck.LedByAnother(leader.id()),
+                new Undo.NotNeeded(),
+                30);
+    }
+
+    List<String> remarks() {
+        var remarks = new ArrayList<String>();
+        all.forEach(one -> remarks.add(gain(one)));
+        var unseen = members().stream()
+                .filter(one -> one.diskBytes().isEmpty())
+                .map(MemberDatabase::where)
+                .toList();
+        if (!unseen.isEmpty()) {
+            var most = all.stream().mapToLong(Pause::bytes).max().orElseThrow();
+            remarks.add("WARNING: I cannot see the data disk of " + String.join(", ", unseen) + ". Check that "
+                    + (unseen.size() == 1 ? "it" : "each") + " has " + Amounts.bytes(MemberDatabase.diskNeededFor(most))
+                    + " free.");
+        }
+        for (var row : VersionEffect.values()) {
+            // The disks that can be seen are checked before each step.
+            members().stream()
+                    .filter(one -> row != VersionEffect.DEFRAG_ERROR_PANICS
+                            || one.diskBytes().isEmpty())
+                    .map(MemberDatabase::version)
+                    .filter(version -> row.moment() == VersionEffect.Moment.DEFRAGMENTING && row.in(version))
+                    .min(Version::compareTo)
+                    .ifPresent(version -> remarks.add("WARNING: " + row.words(version) + "."));
+        }
+        members().stream()
+                .filter(one -> now.leads(one.member())
+                        && now.health().quorum().healthy() > 1
+                        && heir(one.member()).isEmpty())
+                .forEach(one -> remarks.add(
+                        "WARNING: I do not move the lead during an upgrade or a change of members. No client can renew"
+                                + " a lease while "
+                                + one.where() + " is blocked."));
+        remarks.add(clients());
+        return remarks;
+    }
+
+    private String gain(Pause one) {
+        var file = one.of().fileBytes();
+        return areSure
+                ? one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of " + Amounts.bytes(file)
+                        + ", and does not answer for about " + Amounts.seconds(one.time()) + "."
+                : one.of().where() + " frees " + Amounts.bytes(file - one.bytes()) + " of " + Amounts.bytes(file)
+                        + ", and all that the compaction drops. It does not answer for up to about "
+                        + Amounts.seconds(one.time()) + ".";
+    }
+
+    private String clients() {
+        if (now.health().quorum().healthy() == 1) {
+            return "WARNING: No other member serves meanwhile, so all clients wait.";
+        }
+        var isLong = all.stream().anyMatch(one -> one.time().compareTo(API_SERVER) > 0);
+        return "A blocked member still votes, and its clients wait or go to another."
+                + (isLong && MemberDatabase.servesKubernetes(now.seen()).orElse(false)
+                        ? " An API server that knows only its local member, as with kubeadm, is not ready meanwhile."
+                        : "")
+                + " If an election makes a member leader before its turn, I move the lead again.";
+    }
+
+    /// Says why the other members get no turn.
+    List<String> leftOut() {
+        var taken = members().stream().map(MemberDatabase::member).toList();
+        return now.health().members().stream()
+                .filter(member -> !taken.contains(member))
+                .map(member -> "I leave out " + member.where() + ": "
+                        + (member.learner()
+                                ? "etcd defragments no learner."
+                                : now.health().healthy(member) ? "it would free too little." : "it is down."))
+                .toList();
+    }
+}

@@ -1,0 +1,346 @@
+package dev.quorate.runbooks.cure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `defragment cluster`, `defragment member` and `free space` from the ask to the summary, with trouble on the way.
+class SpaceRunsTest {
+    private static final long MIB = 1L << 20;
+    private static final long QUOTA = 2048 * MIB;
+
+    private RehearsalBot bot = opened(3, "3.6.17");
+
+    private static RehearsalBot opened(int members, String version) {
+        var bot = new RehearsalBot(new SimulatedCluster.Size(members, 0, 0), version);
+        bot.interceptor.showVitals();
+        bot.leads(1);
+        return bot;
+    }
+
+    private void reopen(int members, String version) {
+        bot.close();
+        bot = opened(members, version);
+    }
+
+    @AfterEach
+    void never_two_at_once() {
+        bot.close();
+        assertThat(bot.cluster.databases().mostBlocked()).isLessThan(2);
+    }
+
+    private void fillFor(String ask) {
+        bot.cluster.databases().fill(300 * MIB, ask.equals("free space") ? 1400 * MIB : 0, 400 * MIB, QUOTA);
+    }
+
+    private List<String> defragmented() {
+        return bot.cluster.acts().stream()
+                .filter(act -> act.startsWith("Defragment"))
+                .map(act -> act.replace("Defragment 10.0.1.", ""))
+                .toList();
+    }
+
+    private void somebodyDefragments(int number) {
+        var _ = bot.cluster.call(
+                new EtcdCall.Defragment(),
+                bot.watched().inventory().endpoints().get(number - 1),
+                Duration.ofSeconds(5));
+    }
+
+    private String done() throws InterruptedException {
+        var end = bot.outcome();
+        assertThat(end.text()).startsWith("done");
+        return end.text();
+    }
+
+    @Test
+    void the_followers_go_first_and_the_lead_moves_once_to_one_that_is_done() throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.runs("defragment cluster");
+
+        assertThat(done()).contains("10.0.1.2 went from 700 MiB to 300 MiB and paused ", "(foretold: 2.1 s)");
+        assertThat(bot.kinds()).endsWith("Defragment Defragment MoveLeader Defragment");
+        assertThat(defragmented()).containsExactly("2", "3", "1");
+        assertThat(bot.leading()).isEqualTo(2);
+    }
+
+    @Test
+    void a_timeout_does_not_end_a_defragmentation_and_the_blocked_member_is_no_drift() throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.cluster.databases().slowDown(Duration.ofSeconds(200));
+        bot.runs("defragment cluster");
+
+        assertThat(done()).contains("paused at most 20");
+        assertThat(defragmented()).containsExactly("2", "3", "1");
+        assertThat(bot.record().toString())
+                .contains("10.0.1.2 is being defragmented")
+                .doesNotContain("to come back");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"defragment cluster", "defragment member 10.0.1.2", "free space"})
+    void a_bot_that_is_killed_in_the_middle_waits_for_the_member_and_repeats_nothing(String ask)
+            throws InterruptedException {
+        fillFor(ask);
+        bot.cluster.databases().slowDown(Duration.ofSeconds(100));
+        var blocked = new CountDownLatch(1);
+        bot.interceptor.before(
+                "Defragment",
+                () -> bot.interceptor.afterLooks(1, () -> {
+                    blocked.countDown();
+                    var _ = new CountDownLatch(1).await(20, TimeUnit.SECONDS);
+                }));
+        bot.runs(ask);
+        assertThat(blocked.await(20, TimeUnit.SECONDS)).isTrue();
+        bot.dieAndReturn();
+
+        done();
+        assertThat(defragmented()).startsWith("2").doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"defragment cluster", "defragment member 10.0.1.2", "free space"})
+    void a_member_that_is_killed_in_the_middle_halts_the_run_until_it_is_back(String ask) throws InterruptedException {
+        fillFor(ask);
+        bot.cluster.databases().slowDown(Duration.ofSeconds(100));
+        bot.interceptor.before("Defragment", () -> bot.interceptor.afterLooks(4, () -> bot.cluster.kill(2)));
+        bot.runs(ask);
+
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("10.0.1.2 does not serve: connection refused");
+        assertThat(defragmented()).containsExactly("2");
+        bot.cluster.revive(2);
+        bot.says("bob", "retry");
+        bot.awaits(RunState.DONE);
+        assertThat(defragmented()).startsWith("2", "2");
+    }
+
+    @Test
+    void a_defragmentation_that_crashed_its_member_is_not_repeated_unasked() throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.cluster.databases().slowDown(Duration.ofSeconds(100));
+        bot.interceptor.before(
+                "Defragment",
+                () -> bot.interceptor.afterLooks(4, () -> {
+                    bot.cluster.kill(2);
+                    bot.cluster.revive(2);
+                }));
+        bot.runs("defragment cluster");
+
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("the defragmentation broke off");
+        assertThat(defragmented()).containsExactly("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"defragment cluster", "defragment member 10.0.1.2", "free space"})
+    void a_disk_that_fills_up_refuses_the_plan_or_halts_the_run(String ask) throws InterruptedException {
+        fillFor(ask);
+        bot.cluster.databases().leaveOnDisk(2, 200 * MIB);
+        assertThat(bot.refusal("alice", ask)).contains("The data disk of 10.0.1.2 has 200 MiB free", "needs 410 MiB");
+
+        bot.cluster.databases().leaveOnDisk(2, 800 * MIB);
+        bot.interceptor.before("Defragment", () -> bot.cluster.databases().leaveOnDisk(2, MIB));
+        bot.runs(ask);
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text()).contains("The data disk of 10.0.1.2 is full");
+        assertThat(defragmented()).isEmpty();
+        bot.cluster.databases().leaveOnDisk(2, 800 * MIB);
+        bot.says("bob", "retry");
+        bot.awaits(RunState.DONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"defragment cluster", "defragment member 10.0.1.3", "free space"})
+    void after_an_abort_no_new_plan_is_made_while_the_member_is_still_blocked(String ask) throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.cluster.databases().slowDown(Duration.ofHours(2));
+        bot.runs("defragment cluster");
+        bot.awaits(RunState.NEEDS_PERSON);
+        bot.says("bob", "abort");
+
+        assertThat(bot.awaits(RunState.FAILED).text()).contains("goes on until etcd has finished it");
+        assertThat(bot.refusal("alice", ask)).contains("10.0.1.2 is being defragmented");
+    }
+
+    @Test
+    void a_run_waits_for_somebodys_own_defragmentation_and_does_not_repeat_it() throws InterruptedException {
+        fillFor("defragment cluster");
+        var plan = bot.plan("defragment cluster");
+        bot.cluster.databases().slowDown(Duration.ofSeconds(20));
+        somebodyDefragments(3);
+        bot.approve(plan);
+
+        assertThat(done()).contains("10.0.1.3 went from 700 MiB to 300 MiB before its turn.");
+        assertThat(defragmented()).containsExactly("3", "2", "1");
+    }
+
+    @Test
+    void a_member_that_is_elected_before_its_turn_hands_the_lead_to_one_that_is_done() throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.interceptor.before("Defragment", () -> bot.leads(3));
+        bot.runs("defragment cluster");
+
+        done();
+        assertThat(defragmented()).containsExactly("2", "3", "1");
+        assertThat(bot.leading()).isEqualTo(2);
+    }
+
+    @Test
+    void a_learner_gets_no_turn_and_does_not_keep_the_lead_from_moving() throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.cluster.addExternally(new Url("http", "10.0.1.4", 2380));
+        assertThat(bot.refusal("alice", "defragment member 10.0.1.4")).contains("is a learner");
+        bot.runs("defragment cluster");
+
+        done();
+        assertThat(defragmented()).containsExactly("2", "3", "1");
+    }
+
+    @Test
+    void a_blocked_member_is_a_note_and_no_reason_for_a_repair() throws InterruptedException {
+        bot.cluster.databases().slowDown(Duration.ofHours(2));
+        somebodyDefragments(2);
+
+        assertThat(bot.reply("alice", "health")).isInstanceOfSatisfying(Notice.Reported.class, told -> {
+            assertThat(told.text()).startsWith("prod-eu is up, and 10.0.1.2 is being defragmented.");
+            assertThat(told.report().findings()).isNotEmpty().noneMatch(Finding::matters);
+        });
+        for (var ask : List.of("replace member 10.0.1.2", "restart member 10.0.1.2", "remove member 10.0.1.2")) {
+            assertThat(bot.refusal("alice", ask)).contains("10.0.1.2 is being defragmented");
+        }
+    }
+
+    @Test
+    void a_lone_member_that_is_blocked_has_not_lost_its_quorum() throws InterruptedException {
+        reopen(1, "3.6.17");
+        bot.cluster.databases().slowDown(Duration.ofHours(2));
+        somebodyDefragments(1);
+
+        assertThat(bot.answer("alice", "diagnose"))
+                .startsWith("prod-eu is being defragmented")
+                .doesNotContain("recover");
+    }
+
+    @Test
+    void free_space_ends_the_alarm_and_names_the_setting() throws InterruptedException {
+        fillFor("free space");
+        assertThat(bot.answer("alice", "diagnose")).contains("free space").doesNotContain("etcdctl");
+        assertThat(bot.refusal("alice", "defragment cluster")).contains("Ask `free space`");
+        bot.runs("free space");
+
+        assertThat(done()).contains("10.0.1.1 went from 2.1 GiB to 300 MiB", "auto-compaction-retention");
+        assertThat(bot.kinds()).endsWith("Compact Compact Compact Defragment Defragment MoveLeader Defragment Disarm");
+        assertThat(bot.answer("alice", "health")).startsWith("prod-eu is healthy");
+    }
+
+    @Test
+    void free_space_works_with_a_member_down_where_defragment_declines() throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.cluster.kill(3);
+        assertThat(bot.refusal("alice", "defragment cluster")).contains("cannot spare one: 2 of 3");
+        fillFor("free space");
+        bot.runs("free space");
+
+        assertThat(done()).contains("10.0.1.3 keeps its full database");
+        assertThat(defragmented()).containsExactly("2", "1");
+    }
+
+    @Test
+    void a_silent_member_that_may_be_defragmenting_is_not_taken_for_dead() throws InterruptedException {
+        fillFor("free space");
+        bot.cluster.freeze(3);
+
+        assertThat(bot.refusal("alice", "free space"))
+                .contains("10.0.1.3 does not answer me, and may be defragmenting");
+    }
+
+    @Test
+    void free_space_works_on_a_lone_member() throws InterruptedException {
+        reopen(1, "3.4.23");
+        fillFor("free space");
+        bot.cluster.databases().slowDown(Duration.ofSeconds(30));
+        bot.runs("free space");
+
+        done();
+        assertThat(defragmented()).containsExactly("1 as leader");
+    }
+
+    @Test
+    void compaction_is_left_to_kubernetes_except_under_nospace() throws InterruptedException {
+        bot.cluster.databases().serveKubernetes();
+        bot.cluster.databases().fill(100 * MIB, 200 * MIB, 0, QUOTA);
+        assertThat(bot.refusal("alice", "free space")).contains("I leave compaction to Kubernetes.");
+        bot.cluster.databases().fill(100 * MIB, 200 * MIB, 900 * MIB, QUOTA);
+        bot.runs("free space");
+        done();
+        assertThat(bot.kinds()).doesNotContain("Compact");
+
+        var told = bot.told();
+        fillFor("free space");
+        bot.runs("free space");
+        assertThat(bot.outcomeAfter(told).text()).contains("--etcd-compaction-interval");
+        assertThat(bot.kinds()).contains("Compact");
+    }
+
+    @Test
+    void no_history_is_given_up_if_live_keys_fill_the_quota() throws InterruptedException {
+        bot.cluster.databases().fill(QUOTA, 10 * MIB, 0, QUOTA);
+
+        assertThat(bot.refusal("alice", "free space")).contains("Live keys take 2.0 GiB", "quota-backend-bytes");
+        assertThat(bot.answer("alice", "space")).contains("/service/", "Live keys take most of the quota");
+    }
+
+    @Test
+    void a_database_too_large_to_read_first_halts_before_the_disarm_if_it_stays_full() throws InterruptedException {
+        bot.cluster.databases().fill(3000 * MIB, 10 * MIB, 0, QUOTA);
+        List.of(1, 2, 3).forEach(number -> bot.cluster.databases().leaveOnDisk(number, 9000 * MIB));
+        bot.runs("free space");
+
+        assertThat(bot.awaits(RunState.NEEDS_PERSON).text())
+                .contains("still has 2.9 GiB, and its quota is 2.0 GiB", "Retrying will not help");
+        assertThat(bot.kinds()).doesNotContain("Disarm");
+    }
+
+    @Test
+    void it_declines_what_is_not_worth_it_or_dangerous() throws InterruptedException {
+        bot.cluster.databases().fill(600 * MIB, 0, 50 * MIB, QUOTA);
+        assertThat(bot.refusal("alice", "defragment cluster")).contains("not worth a pause", "50 MiB of 650 MiB");
+
+        reopen(3, "3.5.4");
+        fillFor("defragment cluster");
+        assertThat(bot.refusal("alice", "defragment cluster"))
+                .contains("etcd 3.5.4 may end up with different revisions");
+        bot.cluster.raise(new Alarm(bot.cluster.memberOn(2), Alarm.Kind.CORRUPT));
+        assertThat(bot.refusal("alice", "free space")).contains("CORRUPT");
+    }
+
+    @Test
+    void without_a_login_the_card_says_that_the_disk_is_unseen_and_kubeadms_probe_is_assumed()
+            throws InterruptedException {
+        reopen(3, "3.5.16");
+        List.of(1, 2, 3).forEach(bot.cluster::unreachable);
+        fillFor("defragment cluster");
+        assertThat(bot.answer("alice", "preview defragment cluster"))
+                .contains(
+                        "I cannot see the data disk of 10.0.1.2, 10.0.1.3, 10.0.1.1",
+                        "may panic if a defragmentation fails");
+
+        bot.cluster.databases().serveKubernetes();
+        bot.cluster.databases().fill(12_000 * MIB, 0, 4000 * MIB, 20_000 * MIB);
+        assertThat(bot.refusal("alice", "defragment cluster"))
+                .contains("kubeadm's liveness probe kills etcd after 120 s");
+    }
+}
