@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// - `began`: when the trouble was first seen; `returned`: when it began the last time, of `times`
 /// - `ended`: empty while it lasts
 /// - `marks`: all that people know of from this message
-/// - `what`: its first cause, for when it is over
+/// - `what`: its cause as last known, for when it is over
 /// - `shown`: stands for the text that the rooms have; empty until they have one
 record Incident(
         Topic topic,
@@ -50,9 +50,7 @@ record Incident(
         return new Incident(topic, id, began, returned, times, Optional.of(at), marks, what, shown);
     }
 
-    Incident showing(String text) {
-        return new Incident(topic, id, began, returned, times, ended, marks, what, text);
-    }
+    Incident showing(String text, String cause) { return new Incident(topic, id, began, returned, times, ended, marks, cause, text); }
 
     List<String> row() {
         var fixed = Stream.of(

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import java.util.Optional;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Finding;
@@ -46,13 +47,13 @@ final class IncidentText {
                 Report.Row.text("From " + Utc.clock(incident.began()) + ": " + incident.what())));
     }
 
-    /// The first sentence below the headline.
+    static Optional<String> cause(Report report) {
+        return report.findings().stream().filter(Troubles::counts).map(Finding::summary).findFirst();
+    }
+
+    /// The cause, or else the first sentence below the headline.
     static String what(Report report) {
-        return report.findings().stream()
-                .filter(Troubles::counts)
-                .map(Finding::summary)
-                .findFirst()
-                .orElseGet(() -> report.rows().stream()
+        return cause(report).orElseGet(() -> report.rows().stream()
                         .filter(row ->
                                 row.style() == Report.Style.TEXT && !row.text().isEmpty())
                         .findFirst()

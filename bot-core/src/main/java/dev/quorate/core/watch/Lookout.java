@@ -173,7 +173,9 @@ final class Lookout implements Incidents.Explainer {
                 .orElse("I have not looked at " + name() + " yet.");
     }
 
-    Past past() {
+    List<String> openMessages() { return messages.open(); }
+
+ Past past() {
         return history.past();
     }
 

@@ -1,5 +1,9 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.Utc;
+import java.util.Comparator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.People;
@@ -21,7 +25,9 @@ import java.util.stream.Stream;
 /// it is sent, and a chat takes a known id for an edit. So no crash makes a second message.
 final class Messages {
 
-    private static final DateTimeFormatter STAMP =
+    private static final Logger LOG = LoggerFactory.getLogger(Messages.class);
+
+ private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final String page;
@@ -29,7 +35,7 @@ final class Messages {
     private final List<String> rooms;
     private final Set<String> groups;
     private final Surroundings around;
-    private Optional<Map<Topic, Incident>> kept = Optional.empty();
+    private volatile Optional<Map<Topic, Incident>> kept = Optional.empty();
 
     /// `cluster` is empty for what concerns the bot. `groups` are called.
     Messages(String page, String cluster, List<String> rooms, Set<String> groups, Surroundings around) {
@@ -46,6 +52,16 @@ final class Messages {
 
     Optional<Incident> of(Topic topic) {
         return Optional.ofNullable(told().get(topic));
+    }
+
+    /// One line for each message that is not over. Any thread may ask.
+    List<String> open() {
+        return kept.stream()
+                .flatMap(all -> all.values().stream())
+                .filter(Incident::isOpen)
+                .sorted(Comparator.comparing(Incident::began))
+                .map(incident -> cluster + ", since " + Utc.day(incident.began()) + ": " + incident.what())
+                .toList();
     }
 
     /// An older message on this topic then points to the new one.
@@ -67,7 +83,7 @@ final class Messages {
         if (!shown.equals(incident.shown())) {
             var stage = incident.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
             tell(incident, stage, IncidentText.open(incident, report), trouble.calls());
-            keep(incident.showing(shown));
+            keep(incident.showing(shown, IncidentText.cause(report).orElse(incident.what())));
         }
     }
 
@@ -83,7 +99,8 @@ final class Messages {
     }
 
     private void tell(Incident incident, Notice.Incident.Stage stage, Report report, boolean calls) {
-        for (var room : rooms) {
+        LOG.info("told: {}", report.rows().getFirst().text());
+ for (var room : rooms) {
             var place = new Place(room, "");
             around.rooms()
                     .accept(

@@ -1,5 +1,7 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.Utc;
+import java.util.stream.Stream;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.observe.Watched;
@@ -124,6 +126,15 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             lookout.round();
         }
         common.network().round();
+    }
+
+    /// For `status`: what was told of this cluster and is not over, and whether it is kept quiet.
+    public List<String> remarks(ClusterName cluster) {
+        return Optional.ofNullable(lookouts.get(cluster)).stream()
+                .flatMap(lookout -> Stream.concat(
+                        lookout.openMessages().stream(),
+                        common.quiets().until(cluster).map(until -> "I keep quiet about " + cluster + " until " + Utc.day(until) + ".").stream()))
+                .toList();
     }
 
     public Past past(ClusterName cluster) {

@@ -34,11 +34,12 @@ final class ClustersSection {
     private static final String ENDPOINTS = "[\"http://10.0.1.1:2379\"]";
     private static final String SSH = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
 
-    /// The limits for the service's default heap. They grow in proportion to the heap.
+    /// The limits for the service's default heap. Each further step of heap adds as many.
     private static final int MOST_CLUSTERS = 200;
 
     private static final int MOST_HOSTS = 600;
-    private static final double SERVICE_HEAP = 192 << 20;
+    private static final int SERVICE_MEGABYTES = 192;
+ private static final int STEP_MEGABYTES = 32;
 
     private final Supplier<Chats> chats;
     private final Map<Url, String> takenBy = new HashMap<>();
@@ -56,15 +57,14 @@ final class ClustersSection {
         var reading = new ClustersSection(chats);
         var clusters = new ArrayList<ClusterSettings>();
         Mistakes.each(section.values().entrySet(), one -> clusters.add(reading.cluster(one.getKey(), one.getValue())));
-        var heaps = Math.max(1, Math.round(Runtime.getRuntime().maxMemory() / SERVICE_HEAP));
-        if (clusters.size() > MOST_CLUSTERS * heaps
-                || clusters.stream()
-                                .mapToInt(cluster -> cluster.inventory().hosts().size())
-                                .sum()
-                        > MOST_HOSTS * heaps) {
+        var hosts = clusters.stream().mapToInt(cluster -> cluster.inventory().hosts().size()).sum();
+        var steps = Math.max(Math.ceilDiv(clusters.size(), MOST_CLUSTERS), Math.ceilDiv(hosts, MOST_HOSTS)) - 1;
+        var needed = SERVICE_MEGABYTES + STEP_MEGABYTES * steps;
+        // Java reports a little less than it was given.
+        var given = (Runtime.getRuntime().maxMemory() >> 20) * 1.05;
+        if (steps > 0 && needed > given) {
             throw field.wrong("one bot takes " + MOST_CLUSTERS + " clusters and " + MOST_HOSTS
-                    + " hosts for each 192 MB of heap; run another bot, or set QUORATE_JAVA_OPTIONS=-Xmx"
-                    + 192 * (heaps + 1) + "m");
+                    + " hosts unless it gets more heap; set QUORATE_JAVA_OPTIONS=-Xmx" + needed + "m");
         }
         return clusters;
     }
