@@ -22,16 +22,15 @@ final class Explanations {
     private final Watched cluster;
     private final Surroundings around;
     private final History history;
-    /// Shared by all clusters, so that one dead rack does not open a thousand logins.
-    private final Semaphore turns;
+    private final Pacing pacing;
 
     private volatile Optional<Sight> examined = Optional.empty();
 
-    Explanations(Watched cluster, Surroundings around, History history, Semaphore turns) {
+    Explanations(Watched cluster, Surroundings around, History history, Pacing pacing) {
         this.cluster = ReadOnly.closely(cluster);
         this.around = around;
         this.history = history;
-        this.turns = turns;
+        this.pacing = pacing;
     }
 
     /// Returns the findings with their causes on the hosts, for as long as the same members are down.
@@ -48,15 +47,10 @@ final class Explanations {
         if (sight.hasRunningPlan()) {
             return Optional.of(beingRepaired(sight));
         }
-        if (!turns.tryAcquire()) {
-            return Optional.empty();
-        }
-        ClusterState seen;
-        try {
-            seen = closerLook(sight);
-        } finally {
-            turns.release();
-        }
+        return pacing.examining(() -> closerLook(sight)).flatMap(seen -> report(topic, sight, seen));
+    }
+
+    private Optional<Report> report(Topic topic, Sight sight, ClusterState seen) {
         var all = Findings.in(seen);
         if (topic.equals(Topic.MEMBERS)) {
             examined = Optional.of(new Sight(sight.seen(), all, sight.signs()));

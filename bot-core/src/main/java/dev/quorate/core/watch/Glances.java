@@ -36,42 +36,50 @@ final class Glances {
     private final Watched briefly;
     private final Surroundings around;
     private final History history;
-    private final Duration betweenSamples;
+    private final Pacing pacing;
 
     private Optional<Sight> last = Optional.empty();
     private Duration sampleDue;
     private Optional<Duration> shaken = Optional.empty();
 
     /// The first sample waits for `firstSample`, so that those of many clusters do not come at once.
-    Glances(Watched cluster, Surroundings around, History history, Duration betweenSamples, Duration firstSample) {
+    Glances(Watched cluster, Surroundings around, History history, Pacing pacing, Duration firstSample) {
         this.cluster = ReadOnly.closely(cluster);
         briefly = ReadOnly.briefly(cluster);
         this.around = around;
         this.history = history;
-        this.betweenSamples = betweenSamples;
+        this.pacing = pacing;
         sampleDue = around.clock().elapsed().plus(firstSample);
     }
 
     /// With `fresh`, the metrics are read even if they are not due.
     Sight next(boolean fresh) throws InterruptedException {
-        var runs = around.runs().apply(cluster.inventory().name());
-        var glance = new Observer(briefly, around.clock()).lookAtEndpoints();
+        var observer = new Observer(briefly, around.clock());
+        var isConnected = last.filter(before -> !before.seen().answered().isEmpty()).isPresent();
+        var glance = isConnected ? observer.lookAtEndpoints() : pacing.connecting(observer::lookAtEndpoints);
+        var runs = around.runs().apply(glance.name());
         var signs = signs(glance, runs);
         var now = around.clock().elapsed();
         var changed = last.filter(before -> !before.signs().equals(signs) || wentBack(before.seen(), glance))
                 .isPresent();
-        var samples = fresh || changed || now.compareTo(sampleDue) >= 0;
-        var sight = samples || last.isEmpty()
-                ? renewed(glance, runs, signs, samples ? vitals(glance, changed) : Map.of())
-                : continued(glance, last.get());
-        if (now.compareTo(sampleDue) >= 0) {
-            sampleDue = now.plus(betweenSamples);
+        if (fresh || changed) {
+            sampleDue = now;
+        }
+        Sight sight;
+        if (now.compareTo(sampleDue) >= 0 && pacing.maySample(glance.answered().size())) {
+            sampleDue = now.plus(pacing.betweenSamples());
+            sight = renewed(glance, runs, signs, vitals(glance, changed), true);
+        } else if (changed || last.isEmpty()) {
+            var known = last.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
+            sight = renewed(glance, runs, signs, known, false);
+        } else {
+            sight = continued(glance, last.get());
         }
         last = Optional.of(sight);
         return sight;
     }
 
-    private Sight renewed(ClusterState glance, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals) {
+    private Sight renewed(ClusterState glance, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled) {
         var read = new ClusterState(
                         glance.name(),
                         glance.at(),
@@ -79,7 +87,8 @@ final class Glances {
                         List.of(),
                         cluster.etcd().snapshots())
                 .with(new Examination(Map.of(), vitals, runs));
-        history.note(read, true);
+        history.note(read, sampled);
+ history.noteLeaderAndAlarms(read);
         var seen = around.remembering().apply(read);
         return new Sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs);
     }

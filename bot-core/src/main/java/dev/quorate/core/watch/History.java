@@ -81,9 +81,7 @@ final class History {
             }
             note(track, point(view, track, seen.at()));
         }
-        if (sampled) {
-            ofTheCluster(seen);
-        }
+        
     }
 
     private static Past.Point point(EndpointView view, Track track, Instant at) {
@@ -155,7 +153,7 @@ final class History {
         }
     }
 
-    private void ofTheCluster(ClusterState seen) {
+    synchronized void noteLeaderAndAlarms(ClusterState seen) {
         if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             if (!lostQuorum && leader.isPresent() && !seen.answered().isEmpty()) {
                 add(seen.at(), "No member could read through a quorum.");

@@ -42,8 +42,8 @@ final class Lookout implements Incidents.Explainer {
         var around = common.around();
         var inventory = cluster.inventory();
         history = new History(cluster.names()::dialed);
-        glances = new Glances(cluster, around, history, common.betweenSamples(), firstSample);
-        explanations = new Explanations(cluster, around, history, common.examinations());
+        glances = new Glances(cluster, around, history, common.pacing(), firstSample);
+        explanations = new Explanations(cluster, around, history, common.pacing());
         alerts = new FiringAlerts(name(), around);
         messages = new Messages(
                 name().value(),

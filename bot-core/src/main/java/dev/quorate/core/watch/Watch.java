@@ -29,10 +29,6 @@ public final class Watch implements Board, Alerts, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
 
-    private static final int EXAMINATIONS_AT_ONCE = 8;
-    /// A member's metrics are a hundred times the size of all else that is read. Many clusters share this rate.
-    private static final int SAMPLES_A_SECOND = 10;
-    private static final int LOOKS_BETWEEN_SAMPLES = 3;
     /// Alerts bring a look forward, but no closer to the last one.
     private static final Duration LEAST_PAUSE = Duration.ofMillis(500);
 
@@ -42,8 +38,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
             Surroundings around,
             Quiets quiets,
             OwnNetwork network,
-            Semaphore examinations,
-            Duration betweenSamples,
+            Pacing pacing,
             Set<ClusterName> withRoommates) {
 
         boolean isCrowded() {
@@ -74,18 +69,17 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         var endpoints = watched.stream()
                 .mapToLong(cluster -> cluster.inventory().endpoints().size())
                 .sum();
-        var forAll = Duration.ofMillis(1000 * endpoints / SAMPLES_A_SECOND);
+        
         common = new Common(
                 settings,
                 around,
                 quiets,
                 new OwnNetwork(inventories, settings, around),
-                new Semaphore(EXAMINATIONS_AT_ONCE),
-                Collections.max(List.of(forAll, settings.every().multipliedBy(LOOKS_BETWEEN_SAMPLES))),
+                new Pacing(endpoints, settings.every(), around.clock()),
                 withRoommates(inventories));
         owners = new AlertOwners(watched);
         for (var cluster : watched) {
-            var firstSample = forAll.multipliedBy(lookouts.size()).dividedBy(watched.size());
+            var firstSample = common.pacing().firstSample(lookouts.size(), watched.size());
             lookouts.put(cluster.inventory().name(), new Lookout(cluster, common, firstSample));
         }
     }

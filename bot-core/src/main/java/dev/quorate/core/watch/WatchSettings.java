@@ -23,7 +23,7 @@ public record WatchSettings(Map<ClusterName, Set<String>> onCall, boolean showsA
         return onCall.containsKey(cluster);
     }
 
-    boolean looksAt(ClusterName cluster) {
+    public boolean looksAt(ClusterName cluster) {
         return showsAll || speaksOf(cluster);
     }
 }

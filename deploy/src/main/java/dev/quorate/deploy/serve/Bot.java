@@ -111,10 +111,10 @@ final class Bot {
         services.forEach(service -> chats.add(service.chat()));
         engine.connect(chats);
         // Open runs do not wait for a look at a hundred other clusters.
-        if (configuration.clusters().size() > FEW_CLUSTERS) {
-            opened.push(Thread.ofVirtual().name("first look").start(this::warmUp)::interrupt);
-        } else {
+        if (configuration.clusters().size() <= FEW_CLUSTERS) {
             warmUp();
+        } else if (!configuration.clusters().stream().allMatch(cluster -> configuration.watch().looksAt(cluster.inventory().name()))) {
+            opened.push(Thread.ofVirtual().name("first look").start(this::warmUp)::interrupt);
         }
         engine.recover();
         every(TRIM, "idle connections", access::closeIdle);
