@@ -1,6 +1,5 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.watch.Watch;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.Repairs;
@@ -20,6 +19,7 @@ import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.upgrade.Release;
+import dev.quorate.core.watch.Watch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +37,18 @@ final class Answers {
     private final People people;
     private final Policy policy;
     private final Clock clock;
- private final Watch watch;
+    private final Watch watch;
 
-    Answers(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier, People people, Policy policy, Clock clock, Watch watch) {
- this.watch = watch;
+    Answers(
+            Grammar grammar,
+            Rooms rooms,
+            Ledger ledger,
+            Notifier notifier,
+            People people,
+            Policy policy,
+            Clock clock,
+            Watch watch) {
+        this.watch = watch;
         this.grammar = grammar;
         this.rooms = rooms;
         this.ledger = ledger;
@@ -170,14 +178,21 @@ final class Answers {
 
     private static String status(List<Progress> runs) {
         return runs.isEmpty()
-                ? "Nothing is open in this room." : runs.stream().map(EventNotices::line).collect(Collectors.joining("\n"));
+                ? "Nothing is open in this room."
+                : runs.stream().map(EventNotices::line).collect(Collectors.joining("\n"));
     }
 
     /// Returns what `status` says besides the runs.
     private String remarks(List<RunQueue> here) throws InterruptedException {
         var left = repairLeftovers(here);
-        var told = here.stream().flatMap(queue -> watch.remarks(queue.name()).stream()).map("\n"::concat).collect(Collectors.joining());
- return told + (left.isEmpty() ? "" : "\nA repair has left these on the hosts. `diagnose` says how to remove them.\n"
+        var told = here.stream()
+                .flatMap(queue -> watch.remarks(queue.name()).stream())
+                .map("\n"::concat)
+                .collect(Collectors.joining());
+        return told
+                + (left.isEmpty()
+                        ? ""
+                        : "\nA repair has left these on the hosts. `diagnose` says how to remove them.\n"
                                 + String.join("\n", left))
                 + shortage(here)
                 + notifier.troubles().stream().map("\n"::concat).collect(Collectors.joining());

@@ -88,7 +88,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var queues = queues(parts, approverCheck);
         rooms = new Rooms(queues);
         completion = new Completion(grammar, rooms, ledger);
-        var expiry = new Expiry(clock);
+        var expiry = new PlanExpiry(clock);
         var doubles = new Doubles(rooms, ledger, clock);
         votes = new Votes(rooms, doubles, ledger, notifier, parts.people(), approverCheck, expiry, clock);
         people = parts.people();
@@ -113,7 +113,8 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 notifier,
                 new MessageFilter(rooms, parts.people()),
                 approverCheck,
-                new Answers(grammar, rooms, ledger, notifier, parts.people(), parts.policy(), clock, watch), new Inquiries(parts, rooms, notifier, checkups),
+                new Answers(grammar, rooms, ledger, notifier, parts.people(), parts.policy(), clock, watch),
+                new Inquiries(parts, rooms, notifier, checkups),
                 asks,
                 new Rechecks(rooms, ledger, notifier, clock),
                 votes,

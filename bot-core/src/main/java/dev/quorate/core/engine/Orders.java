@@ -30,7 +30,7 @@ final class Orders {
     private final Notifier notifier;
     private final People people;
     private final ApproverCheck approverCheck;
-    private final Expiry expiry;
+    private final PlanExpiry expiry;
     private final Clock clock;
     /// Numbers the orders as they arrive.
     private final AtomicLong received = new AtomicLong();
@@ -43,7 +43,7 @@ final class Orders {
             Notifier notifier,
             People people,
             ApproverCheck approverCheck,
-            Expiry expiry,
+            PlanExpiry expiry,
             Clock clock) {
         this.rooms = rooms;
         this.ledger = ledger;

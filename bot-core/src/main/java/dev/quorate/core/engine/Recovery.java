@@ -21,10 +21,10 @@ final class Recovery {
     private final Ledger ledger;
     private final Votes votes;
     private final Policy policy;
-    private final Expiry expiry;
+    private final PlanExpiry expiry;
     private final Clock clock;
 
-    Recovery(Rooms rooms, Ledger ledger, Votes votes, Policy policy, Expiry expiry, Clock clock) {
+    Recovery(Rooms rooms, Ledger ledger, Votes votes, Policy policy, PlanExpiry expiry, Clock clock) {
         this.expiry = expiry;
         this.rooms = rooms;
         this.ledger = ledger;

@@ -35,7 +35,7 @@ final class Votes {
     private final People people;
     private final ApproverCheck approverCheck;
     private final Clock clock;
-    private final Expiry expiry;
+    private final PlanExpiry expiry;
 
     Votes(
             Rooms rooms,
@@ -44,7 +44,7 @@ final class Votes {
             Notifier notifier,
             People people,
             ApproverCheck approverCheck,
-            Expiry expiry,
+            PlanExpiry expiry,
             Clock clock) {
         this.rooms = rooms;
         this.doubles = doubles;

@@ -49,7 +49,7 @@ public final class Network {
 
     /// `https` and `wss` take `HTTPS_PROXY`; `http` and `ws` take `HTTP_PROXY`.
     public Optional<WebProxy> proxyFor(URI url) {
-        return proxies.to(Target.of(url));
+        return proxies.to(Destination.of(url));
     }
 
     public ProxySelector selector() {
@@ -79,7 +79,7 @@ public final class Network {
     /// Opens a connection, through the proxy's tunnel and with TLS where the URL needs them. Each of the waits ends
     /// after `within`. Throws `Blocked` if the proxy or the certificate is the cause.
     public Socket connect(URI url, Duration within) throws IOException {
-        var target = Target.of(url);
+        var target = Destination.of(url);
         var proxy = proxies.to(target);
         var millis = Math.toIntExact(within.toMillis());
         var socket = new Socket();
@@ -104,14 +104,14 @@ public final class Network {
         var proxy = proxyFor(url);
         if (proxy.isPresent() && "http".equalsIgnoreCase(url.getScheme())) {
             try (var socket = new Socket()) {
-                new ProxyRequest(proxy.get(), Target.of(url), within).tryPlain(socket);
+                new ProxyRequest(proxy.get(), Destination.of(url), within).tryPlain(socket);
             }
         } else {
             connect(url, within).close();
         }
     }
 
-    private Socket secured(Socket plain, Target target) throws IOException {
+    private Socket secured(Socket plain, Destination target) throws IOException {
         var socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, target.host(), target.port(), true);
         var parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

@@ -19,11 +19,11 @@ record NoProxy(List<String> entries) {
                 .toList());
     }
 
-    boolean exempts(Target target) {
+    boolean exempts(Destination target) {
         return entries.stream().anyMatch(entry -> matches(entry, target));
     }
 
-    private static boolean matches(String entry, Target target) {
+    private static boolean matches(String entry, Destination target) {
         var range = RANGE.matcher(entry);
         if (range.matches()) {
             return address(range.group(1))

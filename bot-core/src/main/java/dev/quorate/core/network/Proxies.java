@@ -54,7 +54,7 @@ final class Proxies extends ProxySelector {
     }
 
     /// A proxy on another machine would take `localhost` for itself, and see tokens that no TLS protects.
-    Optional<WebProxy> to(Target target) {
+    Optional<WebProxy> to(Destination target) {
         return exempt.exempts(target)
                 ? Optional.empty()
                 : (target.isTls() ? forTls : forPlain)
@@ -63,10 +63,10 @@ final class Proxies extends ProxySelector {
     }
 
     private static boolean isLoopback(String host) {
-        return LOOPBACK.exempts(new Target(host.toLowerCase(Locale.ROOT), 0, false));
+        return LOOPBACK.exempts(new Destination(host.toLowerCase(Locale.ROOT), 0, false));
     }
 
-    private static Optional<WebProxy> ofJava(Target target) {
+    private static Optional<WebProxy> ofJava(Destination target) {
         var scheme = target.isTls() ? "https" : "http";
         return JavaDefaults.selector().stream()
                 .flatMap(java -> java.select(URI.create(scheme + "://" + target)).stream())
@@ -78,7 +78,7 @@ final class Proxies extends ProxySelector {
 
     @Override
     public List<Proxy> select(URI url) {
-        return List.of(to(Target.of(url))
+        return List.of(to(Destination.of(url))
                 .map(proxy -> new Proxy(Proxy.Type.HTTP, proxy.address()))
                 .orElse(Proxy.NO_PROXY));
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /// One request to a proxy, with each way of failing in plain words.
-record ProxyRequest(WebProxy proxy, Target target, Duration within) {
+record ProxyRequest(WebProxy proxy, Destination target, Duration within) {
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
     private static final int LONGEST_HEAD = 16 << 10;
 

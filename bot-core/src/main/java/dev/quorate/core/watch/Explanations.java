@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 
 /// Finds the cause of one cluster's trouble. This is the only part of the watch that logs in on hosts.
 final class Explanations {

@@ -55,7 +55,8 @@ final class Glances {
     /// With `fresh`, the metrics are read even if they are not due.
     Sight next(boolean fresh) throws InterruptedException {
         var observer = new Observer(briefly, around.clock());
-        var isConnected = last.filter(before -> !before.seen().answered().isEmpty()).isPresent();
+        var isConnected =
+                last.filter(before -> !before.seen().answered().isEmpty()).isPresent();
         var glance = isConnected ? observer.lookAtEndpoints() : pacing.connecting(observer::lookAtEndpoints);
         var runs = around.runs().apply(glance.name());
         var signs = signs(glance, runs);
@@ -79,7 +80,8 @@ final class Glances {
         return sight;
     }
 
-    private Sight renewed(ClusterState glance, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled) {
+    private Sight renewed(
+            ClusterState glance, List<OpenRun> runs, String signs, Map<Url, Vitals> vitals, boolean sampled) {
         var read = new ClusterState(
                         glance.name(),
                         glance.at(),
@@ -88,7 +90,7 @@ final class Glances {
                         cluster.etcd().snapshots())
                 .with(new Examination(Map.of(), vitals, runs));
         history.note(read, sampled);
- history.noteLeaderAndAlarms(read);
+        history.noteLeaderAndAlarms(read);
         var seen = around.remembering().apply(read);
         return new Sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs);
     }

@@ -81,7 +81,6 @@ final class History {
             }
             note(track, point(view, track, seen.at()));
         }
-        
     }
 
     private static Past.Point point(EndpointView view, Track track, Instant at) {

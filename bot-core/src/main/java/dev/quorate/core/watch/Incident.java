@@ -50,7 +50,9 @@ record Incident(
         return new Incident(topic, id, began, returned, times, Optional.of(at), marks, what, shown);
     }
 
-    Incident showing(String text, String cause) { return new Incident(topic, id, began, returned, times, ended, marks, cause, text); }
+    Incident showing(String text, String cause) {
+        return new Incident(topic, id, began, returned, times, ended, marks, cause, text);
+    }
 
     List<String> row() {
         var fixed = Stream.of(

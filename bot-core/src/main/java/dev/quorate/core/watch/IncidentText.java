@@ -1,12 +1,12 @@
 package dev.quorate.core.watch;
 
-import java.util.Optional;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The words of the watch's messages.
 final class IncidentText {
@@ -48,12 +48,16 @@ final class IncidentText {
     }
 
     static Optional<String> cause(Report report) {
-        return report.findings().stream().filter(Troubles::counts).map(Finding::summary).findFirst();
+        return report.findings().stream()
+                .filter(Troubles::counts)
+                .map(Finding::summary)
+                .findFirst();
     }
 
     /// The cause, or else the first sentence below the headline.
     static String what(Report report) {
-        return cause(report).orElseGet(() -> report.rows().stream()
+        return cause(report)
+                .orElseGet(() -> report.rows().stream()
                         .filter(row ->
                                 row.style() == Report.Style.TEXT && !row.text().isEmpty())
                         .findFirst()

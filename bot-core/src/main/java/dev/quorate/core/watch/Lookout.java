@@ -173,9 +173,11 @@ final class Lookout implements Incidents.Explainer {
                 .orElse("I have not looked at " + name() + " yet.");
     }
 
-    List<String> openMessages() { return messages.open(); }
+    List<String> openMessages() {
+        return messages.open();
+    }
 
- Past past() {
+    Past past() {
         return history.past();
     }
 

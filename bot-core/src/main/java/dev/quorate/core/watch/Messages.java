@@ -1,9 +1,6 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.Utc;
-import java.util.Comparator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.People;
@@ -11,6 +8,7 @@ import dev.quorate.core.run.Place;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Posts and edits the messages about one cluster, and remembers them in the store. A message's id is stored before
 /// it is sent, and a chat takes a known id for an edit. So no crash makes a second message.
@@ -27,7 +27,7 @@ final class Messages {
 
     private static final Logger LOG = LoggerFactory.getLogger(Messages.class);
 
- private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final String page;
@@ -100,7 +100,7 @@ final class Messages {
 
     private void tell(Incident incident, Notice.Incident.Stage stage, Report report, boolean calls) {
         LOG.info("told: {}", report.rows().getFirst().text());
- for (var room : rooms) {
+        for (var room : rooms) {
             var place = new Place(room, "");
             around.rooms()
                     .accept(

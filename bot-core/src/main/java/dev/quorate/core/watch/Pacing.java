@@ -45,7 +45,8 @@ final class Pacing {
     /// Returns whether these many members may be sampled now.
     synchronized boolean maySample(int members) {
         var now = clock.elapsed();
-        samplesLeft = Math.min(SAMPLES_AT_ONCE, samplesLeft + now.minus(counted).toMillis() * SAMPLES_A_SECOND / 1000.0);
+        samplesLeft =
+                Math.min(SAMPLES_AT_ONCE, samplesLeft + now.minus(counted).toMillis() * SAMPLES_A_SECOND / 1000.0);
         counted = now;
         if (samplesLeft <= 0) {
             return false;

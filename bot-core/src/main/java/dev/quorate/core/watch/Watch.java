@@ -1,9 +1,8 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.cluster.Utc;
-import java.util.stream.Stream;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.Inventory;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +69,7 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         var endpoints = watched.stream()
                 .mapToLong(cluster -> cluster.inventory().endpoints().size())
                 .sum();
-        
+
         common = new Common(
                 settings,
                 around,
@@ -127,7 +127,11 @@ public final class Watch implements Board, Alerts, AutoCloseable {
         return Optional.ofNullable(lookouts.get(cluster)).stream()
                 .flatMap(lookout -> Stream.concat(
                         lookout.openMessages().stream(),
-                        common.quiets().until(cluster).map(until -> "I keep quiet about " + cluster + " until " + Utc.day(until) + ".").stream()))
+                        common
+                                .quiets()
+                                .until(cluster)
+                                .map(until -> "I keep quiet about " + cluster + " until " + Utc.day(until) + ".")
+                                .stream()))
                 .toList();
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProxiesTest {
     private static Optional<WebProxy> to(String url, Map<String, String> environment) throws Blocked {
-        return Proxies.of(environment).to(Target.of(URI.create(url)));
+        return Proxies.of(environment).to(Destination.of(URI.create(url)));
     }
 
     @ParameterizedTest

@@ -39,7 +39,7 @@ final class ClustersSection {
 
     private static final int MOST_HOSTS = 600;
     private static final int SERVICE_MEGABYTES = 192;
- private static final int STEP_MEGABYTES = 32;
+    private static final int STEP_MEGABYTES = 32;
 
     private final Supplier<Chats> chats;
     private final Map<Url, String> takenBy = new HashMap<>();
@@ -57,7 +57,9 @@ final class ClustersSection {
         var reading = new ClustersSection(chats);
         var clusters = new ArrayList<ClusterSettings>();
         Mistakes.each(section.values().entrySet(), one -> clusters.add(reading.cluster(one.getKey(), one.getValue())));
-        var hosts = clusters.stream().mapToInt(cluster -> cluster.inventory().hosts().size()).sum();
+        var hosts = clusters.stream()
+                .mapToInt(cluster -> cluster.inventory().hosts().size())
+                .sum();
         var steps = Math.max(Math.ceilDiv(clusters.size(), MOST_CLUSTERS), Math.ceilDiv(hosts, MOST_HOSTS)) - 1;
         var needed = SERVICE_MEGABYTES + STEP_MEGABYTES * steps;
         // Java reports a little less than it was given.

@@ -113,7 +113,9 @@ final class Bot {
         // Open runs do not wait for a look at a hundred other clusters.
         if (configuration.clusters().size() <= FEW_CLUSTERS) {
             warmUp();
-        } else if (!configuration.clusters().stream().allMatch(cluster -> configuration.watch().looksAt(cluster.inventory().name()))) {
+        } else if (!configuration.clusters().stream()
+                .allMatch(cluster ->
+                        configuration.watch().looksAt(cluster.inventory().name()))) {
             opened.push(Thread.ofVirtual().name("first look").start(this::warmUp)::interrupt);
         }
         engine.recover();

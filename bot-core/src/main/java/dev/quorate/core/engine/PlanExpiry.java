@@ -11,11 +11,11 @@ import java.util.Map;
 
 /// Decides when a plan expires: at the time on its card, or earlier if its time has really elapsed since it was
 /// posted. Neither setting the wall clock back nor a restart extends it. A plan posted in the future is expired.
-final class Expiry {
+final class PlanExpiry {
     private final Clock clock;
     private final Map<RunId, Duration> ends = new HashMap<>();
 
-    Expiry(Clock clock) {
+    PlanExpiry(Clock clock) {
         this.clock = clock;
     }
 
