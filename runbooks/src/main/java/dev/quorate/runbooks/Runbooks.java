@@ -5,6 +5,7 @@ import dev.quorate.runbooks.care.Defragment;
 import dev.quorate.runbooks.care.DefragmentMember;
 import dev.quorate.runbooks.care.FreeSpace;
 import dev.quorate.runbooks.care.RestartMember;
+import dev.quorate.runbooks.care.RestartMembers;
 import dev.quorate.runbooks.care.SaveBackup;
 import dev.quorate.runbooks.cure.FixOwner;
 import dev.quorate.runbooks.cure.FixPeerUrl;
@@ -38,6 +39,7 @@ public final class Runbooks {
                 new RecoverCluster(),
                 new RestoreCluster(),
                 new RestartMember(),
+                new RestartMembers(),
                 new SaveBackup(),
                 new Defragment(),
                 new DefragmentMember(),

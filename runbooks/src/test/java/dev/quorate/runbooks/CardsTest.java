@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
@@ -100,6 +101,12 @@ class CardsTest {
         for (var ask : List.of("restart member 10.0.1.2", "save snapshot", "move leader to 10.0.1.3")) {
             asked("a healthy cluster", THREE, _ -> {}, ask);
         }
+        asked("a healthy cluster", THREE, _ -> {}, "restart members");
+        asked(
+                "a newer etcd is installed",
+                THREE,
+                cluster -> List.of(1, 2, 3).forEach(host -> cluster.install(host, new Version(3, 5, 30))),
+                "restart members");
         asked("a stopped member", THREE, cluster -> cluster.kill(2), "start member 10.0.1.2");
         asked(
                 "a disk is not mounted",

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Tries the needs of a plan on one host, in one run of try.sh. `walDirectory` is empty if the log is in the data
@@ -103,11 +104,34 @@ record HostTrial(Redaction redaction, String walDirectory) {
                         path,
                         program,
                         owner);
+            case Probe.KeyPair(_, var certificate, var key) ->
+                provided(
+                        ScriptArguments.isPath(certificate) && (key.isEmpty() || ScriptArguments.isPath(key)),
+                        "pair",
+                        certificate,
+                        key);
+            case Probe.SettingsFiles(_, var unit) -> provided(ScriptArguments.isUnit(unit), "settings", unit);
+            case Probe.Image(_, var engine, var image) ->
+                provided(ScriptArguments.isImage(engine + " " + image), "image", engine, image);
+            case Probe.Flags(_, var program, var words, var variables) ->
+                provided(
+                        ScriptArguments.isEtcd(program)
+                                && ScriptArguments.areFlags(words)
+                                && ScriptArguments.areFlags(variables),
+                        "flags",
+                        program,
+                        lines(words),
+                        lines(variables));
             case Probe.BackupTool _ -> provided(true, "backup_tool");
             case Probe.Connection(_, var to) ->
                 provided(true, "connection", to.host(), Integer.toString(to.port()));
             case Probe.Listener(_, var port) -> provided(true, "listener", Integer.toString(port));
         };
+    }
+
+    /// The sign in front keeps an empty word from getting lost.
+    private static String lines(List<String> words) {
+        return words.stream().map(word -> "=" + word + "\n").collect(Collectors.joining());
     }
 
     private static Optional<List<String>> provided(boolean safe, String... words) {

@@ -3,6 +3,7 @@ package dev.quorate.host;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Repairs;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// Validates the arguments of scripts. Quoting already protects the shell. These rules protect the command from
@@ -10,6 +11,8 @@ import java.util.stream.Stream;
 final class ScriptArguments {
     private static final int LONGEST_UNIT = 200;
     private static final int LONGEST_PATH = 1000;
+    private static final int MOST_FLAG_CHARACTERS = 16_000;
+    private static final String IMAGE = "(docker|podman) \\w[\\w./:@-]{0,400}";
 
     private ScriptArguments() {}
 
@@ -38,6 +41,22 @@ final class ScriptArguments {
     static boolean isEtcdTool(String text) {
         return text.matches(
                 "(/usr/bin/|/usr/local/bin/|/opt/bin/|(ctr|docker|podman):\\w[\\w./:@-]{0,400}#)?etcd(ctl|utl)");
+    }
+
+    /// Accepts an engine and the name of an image, with a blank between them.
+    static boolean isImage(String text) {
+        return text.matches(IMAGE);
+    }
+
+    /// Accepts a path of etcd on the host, or an image and etcd's name in it.
+    static boolean isEtcd(String text) {
+        return text.matches("(" + IMAGE + " ([\\w./-]{0,200}/)?|/([\\w./@:+-]{0,900}/)?)etcd2?");
+    }
+
+    /// Accepts words for an etcd that is only to print its version. `--version=false` would start it instead.
+    static boolean areFlags(List<String> words) {
+        return words.stream().mapToInt(word -> word.length() + 2).sum() <= MOST_FLAG_CHARACTERS
+                && words.stream().noneMatch(word -> word.matches("(?s)-+version.*|.*\\p{Cntrl}.*"));
     }
 
     static boolean isSuffix(String text) {

@@ -128,6 +128,7 @@ hints() {
   printf '%s\n' "$1" | sed -n 'h
     s/.*"ExecStart" a([a-z]*) [1-9][0-9]* "\([^"\\]*\)".*/program \1/p; g
     s/.*"ExecStart" a([a-z]*) [1-9][0-9]* "[^"]*\/[a-z]*sh" [0-9]* "[^"]*" \("-[a-bd-z]*" \)*"\(\/[^"\\]*\)".*/script \2/p; g
+    s/.*"ExecStart" a([a-z]*) [1-9][0-9]* "[^"]*\/[a-z]*sh" [0-9]* "[^"]*" "-[a-z]*c" "\([A-Z_]*=[^ "]* \)*\(exec \)\?\(\/[^ "\\]*\/etcd2\?\)[ "].*/program \3/p; g
     s/.*"ETCD_DATA_DIR=\([^"\\]*\)".*/directory \1/p; g
     s/.*"--*data-dir=\([^"\\]*\)".*/directory \1/p; g
     s/.*"--*data-dir" "\([^"\\]*\)".*/directory \1/p; g

@@ -92,6 +92,67 @@ try_readable() { # UNIT PATH USER
   [ -n "$group" ] && setpriv --reuid="$3" --regid="$group" --init-groups -- test -r "$2" || lacks "$1" "the user $3 cannot read $2"
 }
 
+# Only public keys are compared, and none is printed. A file that is missing is try_readable's matter.
+try_pair() { # CERTIFICATE KEY
+  [ -s "$1" ] || return 0
+  command -v openssl >/dev/null || untried "there is no openssl"
+  shown=$(openssl x509 -noout -pubkey -in "$1" 2>/dev/null) || no "$1 holds no certificate"
+  [ -s "$2" ] || return 0
+  own=$(openssl pkey -pubout -passin pass: -in "$2" 2>/dev/null) || no "$2 holds no key that can be read without a passphrase"
+  [ "$shown" = "$own" ] || no "the key $2 does not belong to $1"
+}
+
+try_settings() { # UNIT
+  for file in $(systemctl show --value --property=EnvironmentFiles -- "$1" | sed -n 's/^\([^ ]*\) (ignore_errors=no)$/\1/p'); do
+    [ -e "$file" ] || no "$file is missing, and $1 does not start without it"
+  done
+}
+
+try_image() { # ENGINE IMAGE
+  said=$(timeout -k 1 5 "$1" image inspect --format . -- "$2" 2>&1) && return
+  case $said in *[Nn]'o such '[io]* | *'image not known'*) no "$1 does not have the image $2" ;; esac
+  untried "$1 does not answer"
+}
+
+# etcd reads all its flags before it prints its version and exits. It gets no rights, and in a container no network.
+version_with() { # PROGRAM WORDS: one on a line, behind a sign
+  program=$1 words=$2
+  set -- --version
+  while IFS= read -r word; do [ -z "$word" ] || set -- "$@" "${word#=}"; done <<END
+$words
+END
+  case $program in
+    /*) timeout -k 1 5 setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs -- env -i "$program" "$@" ;;
+    *) image=${program#* }
+      timeout -k 1 12 "${program%% *}" run --rm --pull=never --network=none --user=65534 --entrypoint="${image#* }" "${image% *}" "$@" ;;
+  esac 2>&1
+}
+
+try_flags() { # PROGRAM WORDS VARIABLES
+  case $1 in /*)
+    [ -x "$1" ] || return 0
+    [ "$(head -c 2 -- "$1")" != '#!' ] || untried "$1 is a script"
+    setpriv --reuid=65534 --regid=65534 --clear-groups -- test -x "$1" || untried "$1 does not run without rights" ;;
+  esac
+  variables=$3
+  for _ in 1 2 3 4 5 6 7 8; do
+    said=$(version_with "$1" "$variables$2")
+    status=$?
+    case $status:$said in 0:*'etcd Version'*) return 0 ;; 124:* | 137:*) untried "etcd does not tell its version in time" ;; esac
+    reason=$(printf '%s\n' "$said" | grep -oEm1 "flag (provided but not defined|needs an argument).*|invalid (boolean )?value .*|bad flag syntax.*|[^ :]* is not a valid flag" | tr -d '\\')
+    case $reason in
+      '') break ;;
+      # etcd only warns of a variable that it does not know.
+      *'not defined: -'*) fewer=$(printf %s "$variables" | grep -v "^=-${reason##* }=")
+        [ "$fewer" = "${variables%?}" ] || { variables=${fewer:+$fewer
+}; continue; } ;;
+    esac
+    no "the installed etcd refuses its settings: $reason"
+  done
+  case $1 in /*) [ -n "$said" ] && [ "$status" -lt 126 ] || no "the program $1 does not run (exit status $status)" ;; esac
+  untried "etcd did not get as far as to read them"
+}
+
 try_restore_tool() { # DIRECTORY PROGRAM OWNER
   on_data "$1" >/dev/null
   restore_tool

@@ -2,6 +2,7 @@ package dev.quorate.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.contract.EtcdBinary;
 import dev.quorate.contract.SmallDisk;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
@@ -15,6 +16,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,6 +141,66 @@ final class HostTrialTest {
                 .isEqualTo(unmet("the program " + file + " is missing or not executable"));
         assertThat(result(new Probe.Certificate(HOST, UNIT, file.toString(), "root")))
                 .isEqualTo(unmet(file + " is missing or empty"));
+    }
+
+    @Test
+    void etcd_itself_judges_its_flags_and_is_never_started() throws IOException {
+        // It runs without rights, so it must lie where anybody can reach it.
+        var open = Files.createTempDirectory(Path.of("/tmp"), "quorate-flags");
+        var etcd = Files.copy(EtcdBinary.path(), open.resolve("etcd"));
+        try {
+            Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxr-xr-x"));
+            var results = Stream.of(
+                            flags(
+                                    etcd,
+                                    List.of("--name", "", "--initial-cluster-state", "new"),
+                                    "--no-such=1",
+                                    "--nor=2"),
+                            flags(etcd, List.of("--no-such"), "--no-such=1", "--name=a b"),
+                            flags(etcd, List.of(), "--nor=2", "--heartbeat-interval=1s"),
+                            flags(etcd, List.of("--name", "a", "b")),
+                            flags(etcd, List.of("--version=false")))
+                    .map(Object::toString)
+                    .toList();
+            Files.write(etcd, new byte[0]);
+
+            if (SmallDisk.isRoot()) {
+                assertThat(results.get(0)).isEqualTo(MET.toString());
+                assertThat(results.get(1)).contains("Unmet", "flag provided but not defined: -no-such");
+                assertThat(results.get(2)).contains("Unmet", "invalid value", "-heartbeat-interval");
+                assertThat(results.get(3)).contains("Unmet", "is not a valid flag");
+                assertThat(flags(etcd, List.of()).toString()).contains("Unmet", "does not run");
+            }
+            assertThat(results.get(4)).contains("Untried");
+            assertThat(host.lines()).noneMatch(line -> line.contains("--version=false"));
+        } finally {
+            Files.delete(etcd);
+            Files.delete(open);
+        }
+    }
+
+    private Probe.Result flags(Path etcd, List<String> words, String... variables) {
+        return result(new Probe.Flags(HOST, etcd.toString(), words, List.of(variables)));
+    }
+
+    @Test
+    void a_key_must_belong_to_its_certificate() throws Exception {
+        for (var name : List.of("a", "b")) {
+            var line = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=x -keyout "
+                    + name + ".key -out " + name + ".pem";
+            assertThat(new ProcessBuilder(line.split(" "))
+                            .directory(files.toFile())
+                            .start()
+                            .waitFor(30, TimeUnit.SECONDS))
+                    .isTrue();
+        }
+
+        assertThat(result(new Probe.KeyPair(HOST, files + "/a.pem", files + "/a.key")))
+                .isEqualTo(MET);
+        assertThat(result(new Probe.KeyPair(HOST, files + "/a.pem", files + "/b.key")))
+                .isEqualTo(unmet("the key " + files + "/b.key does not belong to " + files + "/a.pem"));
+        assertThat(result(new Probe.KeyPair(HOST, files + "/a.key", "")))
+                .isEqualTo(unmet(files + "/a.key holds no certificate"));
     }
 
     @Test

@@ -83,6 +83,9 @@ public enum Distribution {
         }
         return switch (runbook) {
             case "restart-member" -> "It restarts etcd with its node: reboot that one, while all others are healthy.";
+            case "restart-members" ->
+                "It restarts etcd with its node: reboot one node at a time, the leader's last, and go on when all are"
+                        + " healthy.";
             case "recover-cluster" -> "The cluster has its quorum, so there is nothing to recover.";
             case "restore-cluster" ->
                 "The cluster has its quorum, and a restore loses all that was written since the snapshot. "

@@ -288,12 +288,14 @@ public final class Guard {
                 : Optional.empty();
     }
 
-    /// Refuses changes during an upgrade, except removing a member that gives no vote. Finishing the upgrade with a
+    /// Refuses changes of members during an upgrade, except removing a member that gives no vote. Finishing the upgrade
+    /// with a
     /// dead voter would mean restarting healthy ones with no failure tolerance.
     private static Optional<Objection> versions(Change.Guarded change, ClusterHealth.Clear now) {
         var versions = now.versions();
         var mixed = versions.stream().anyMatch(version -> !version.sameMinor(versions.getFirst()));
-        return mixed && !takesNoVote(change, now)
+        var isRestart = change instanceof Change.Stop || change instanceof Change.MoveLeader;
+        return mixed && !isRestart && !takesNoVote(change, now)
                 ? Optional.of(new Objection(
                         Reason.UPGRADE,
                         "The members run different minor versions, "

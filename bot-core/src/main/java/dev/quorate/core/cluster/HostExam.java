@@ -25,7 +25,8 @@ public record HostExam(
         Optional<Memory> memory,
         Optional<EtcdProcess> process,
         List<String> addresses,
-        List<Listener> listeners) {
+        List<Listener> listeners,
+        Optional<StartTrial> nextStart) {
 
     public HostExam {
         log = List.copyOf(log);
@@ -36,24 +37,42 @@ public record HostExam(
         listeners = List.copyOf(listeners);
     }
 
+    public HostExam(
+            List<LogLine> log,
+            Map<Role, Symptoms.Certificate> certificates,
+            List<FileSystem> disks,
+            List<SizedFile> files,
+            Optional<Memory> memory,
+            Optional<EtcdProcess> process,
+            List<String> addresses,
+            List<Listener> listeners) {
+        this(log, certificates, disks, files, memory, process, addresses, listeners, Optional.empty());
+    }
+
     public HostExam(List<LogLine> log) {
         this(log, Map.of(), List.of(), List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
     public HostExam with(Map<Role, Symptoms.Certificate> found) {
-        return new HostExam(log, found, disks, files, memory, process, addresses, listeners);
+        return new HostExam(log, found, disks, files, memory, process, addresses, listeners, nextStart);
     }
 
     public HostExam with(FileSystem disk) {
-        return new HostExam(log, certificates, List.of(disk), files, memory, process, addresses, listeners);
+        return new HostExam(log, certificates, List.of(disk), files, memory, process, addresses, listeners, nextStart);
+    }
+
+    public HostExam with(StartTrial tried) {
+        return new HostExam(log, certificates, disks, files, memory, process, addresses, listeners, Optional.of(tried));
     }
 
     public HostExam with(Memory found) {
-        return new HostExam(log, certificates, disks, files, Optional.of(found), process, addresses, listeners);
+        return new HostExam(
+                log, certificates, disks, files, Optional.of(found), process, addresses, listeners, nextStart);
     }
 
     public HostExam with(EtcdProcess found) {
-        return new HostExam(log, certificates, disks, files, memory, Optional.of(found), addresses, listeners);
+        return new HostExam(
+                log, certificates, disks, files, memory, Optional.of(found), addresses, listeners, nextStart);
     }
 
     /// What a certificate file is used for. Of a file with several authorities, the one that lasts longest counts.

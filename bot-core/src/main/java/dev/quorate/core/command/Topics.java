@@ -116,7 +116,8 @@ record Topics(Sentence sentence, Replies replies) {
                 .reduce((_, last) -> last)
                 .map(version -> replies.answer("check upgrade " + version.group()))
                 .orElseGet(() -> replies.advice(
-                        "I do not upgrade etcd, but I can check whether an upgrade will work.",
+                        "I install no etcd. I check whether an upgrade will work, and `restart members` then carries"
+                                + " it out.",
                         "Name the version, as in `check upgrade 3.6`.",
                         "version")));
     }

@@ -26,6 +26,10 @@ record Wishes(Sentence sentence, Replies replies) {
             new Rule("remove " + HOST, "remove member $1"),
             new Rule("promote " + HOST, "promote member $1"),
             new Rule("(?:re)?start " + HOST, "restart member $1"),
+            new Rule(
+                    "(?:take |start )?rolling restart(?: (?:on|all|etcd|members?))*|restart (?:etcd on )?all (?:etcd"
+                            + " )?members?",
+                    "restart members"),
             new Rule("add " + HOST + " (?:(?:on|with|ip|address) )*@(\\d+)", "add member $1 at $2"),
             new Rule("(?:move|transfer|show) (?:etcd )?leader (?:on @\\d+ )?to " + HOST, "move leader to $1"),
             new Rule("(?:take|transfer) " + HOST + " (?:to |as )?leader", "move leader to $1"),

@@ -51,6 +51,7 @@ public final class Detectors {
                 new UnheardReady.WhileUp(),
                 new RunningBesideDisk(),
                 new RepairLeftovers(),
+                new NextStart(),
                 new AlmostFullDisk(),
                 new ClockSkew());
     }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Subject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +35,31 @@ public final class Obstacles {
                         && !finding.code().equals(AlmostFullDisk.CODE))
                 .filter(finding -> finding.matters() || !finding.code().equals(CertificateDates.EXPIRED))
                 .findFirst();
+    }
+
+    /// "Will it come back?" Returns why the member that runs on this host must not be stopped for a restart. The
+    /// certificates of the others and of the bot count too, because every connection to it will be a new one.
+    public static Optional<Finding> toRestart(Address host, ClusterState seen) {
+        var serving = Patient.all(seen).stream()
+                .filter(Patient::serves)
+                .map(Patient::host)
+                .toList();
+        var own = Stream.of(
+                        new NextStart(),
+                        new RepairLeftovers(),
+                        new RunningBesideDisk(),
+                        new AlmostFullDisk(),
+                        new PeerScheme())
+                .flatMap(detector -> detector.in(seen).stream())
+                .filter(finding -> finding.isOn(host) || finding.code().equals(RunningBesideDisk.MOST))
+                .filter(finding -> finding.matters() || finding.code().equals(NextStart.UNLOADED));
+        var certificates = Stream.of(new CertificateDates(), new CertificateFit())
+                .flatMap(detector -> detector.in(seen).stream())
+                .filter(finding -> finding.subject() instanceof Subject.Bot
+                        ? Expiry.in(seen).stream()
+                                .anyMatch(one -> one.what() == Expiry.What.BOT && one.daysLeft(seen.at()) < 0)
+                        : finding.matters() && serving.stream().anyMatch(finding::isOn));
+        return Stream.concat(own, certificates).findFirst().or(() -> StaleCertificates.against(host, seen));
     }
 
     /// What a change of members would not cure, or would hide.

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -13,6 +14,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +43,39 @@ final class StaleCertificates implements Detector {
                         .map(why -> finding(member, why).as(allServe ? Severity.NOTE : Severity.WARNING))
                         .stream())
                 .toList();
+    }
+
+    /// Finds a member that would reject this one after a restart, because it still runs without the authority that has
+    /// signed the new certificate. Only a client port names its authorities, so both ports must use the same file.
+    static Optional<Finding> against(Address host, ClusterState seen) {
+        var issuers = Patient.all(seen).stream()
+                .filter(member -> member.host().equals(host))
+                .flatMap(
+                        member -> Optional.ofNullable(UsedCertificate.of(member).get(Role.PEER)).stream())
+                .flatMap(peer -> peer.chain().stream())
+                .flatMap(chain -> chain.each().stream())
+                .map(CertificateChain::issuer)
+                .toList();
+        return Patient.all(seen).stream()
+                .filter(other -> !other.host().equals(host) && !issuers.isEmpty() && hasOneAuthorityFile(other))
+                .filter(other -> other.vitals().clientPort() instanceof Contact.Tls tls
+                        && !tls.authorities().isEmpty()
+                        && Collections.disjoint(tls.authorities(), issuers))
+                .findFirst()
+                .map(other -> STALE.on(
+                                other.host(),
+                                "etcd on " + other.host()
+                                        + " has not read the CA that has signed the new certificate of " + host + ".")
+                        .meaning("It would reject " + host + " after a restart.")
+                        .curedBy(new Cure.ByHand("Put the old certificates back, and both CAs into each member's CA"
+                                + " file. Restart the members, and only then exchange their certificates.")));
+    }
+
+    private static boolean hasOneAuthorityFile(Patient member) {
+        var used = UsedCertificate.of(member);
+        var clients = used.get(Role.CLIENT_CA);
+        var peers = used.get(Role.PEER_CA);
+        return clients != null && peers != null && clients.name().equals(peers.name());
     }
 
     private static Finding finding(Patient member, String summary) {

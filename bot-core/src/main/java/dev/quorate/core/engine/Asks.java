@@ -32,9 +32,9 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
@@ -74,7 +74,7 @@ final class Asks {
             tell(incoming, taken.get());
             return;
         }
-        var seen = look(queue);
+        var seen = look(queue, wanted);
         var denials = new EarlierDenials(ledger, parts.clock());
         switch (plan(wanted, person.map(Person::name).orElse("nobody"), queue, seen)) {
             case Refusal refusal -> explain(incoming, refusal, seen, person.isPresent());
@@ -103,8 +103,14 @@ final class Asks {
         return waiting.title().equals(asked.title()) && waiting.fingerprint().equals(asked.fingerprint());
     }
 
-    private ClusterState look(RunQueue queue) throws InterruptedException {
-        return new Observer(queue.cluster(), parts.clock()).look(Set.of(Detail.ALL_STORED_DATA, Detail.CAUSES));
+    /// Hashes come later, and only where they can help.
+    private ClusterState look(RunQueue queue, ParsedCommand.Wanted wanted) throws InterruptedException {
+        var details = EnumSet.of(Detail.ALL_STORED_DATA, Detail.CAUSES);
+        parts.runbooks().stream()
+                .filter(known -> known.name().equals(wanted.runbook()))
+                .forEach(known -> details.addAll(known.details()));
+        details.remove(Detail.HASHES);
+        return new Observer(queue.cluster(), parts.clock()).look(details);
     }
 
     private void explain(Incoming incoming, Refusal refusal, ClusterState seen, boolean mayReadLogs) {
@@ -116,7 +122,7 @@ final class Asks {
     }
 
     Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
-        return plan(wanted, asker, queue, look(queue));
+        return plan(wanted, asker, queue, look(queue, wanted));
     }
 
     private Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue, ClusterState seen)

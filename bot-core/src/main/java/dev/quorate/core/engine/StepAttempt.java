@@ -10,11 +10,14 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.observe.ElectionTimeout;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -46,6 +49,11 @@ record StepAttempt(Plan plan, Mark mark) {
     /// Whether the step only looks.
     boolean isLook() {
         return !mark.isBack() && !step().changes();
+    }
+
+    /// How long the proof must hold without a break.
+    Duration lasting() {
+        return isLook() ? step().after().lasting() : Duration.ZERO;
     }
 
     List<Action> actions() {
@@ -118,6 +126,14 @@ record StepAttempt(Plan plan, Mark mark) {
         var empty = effects().host().filter(host -> effects().resumes() && isEmpty(seen, host));
         if (empty.isPresent()) {
             return Optional.of("etcd on " + empty.get() + " has no log to start with");
+        }
+        if (!mark.isBack() && step().before() instanceof RestartCheck.ComesBack check) {
+            var obstacle = Obstacles.toRestart(check.host(), seen);
+            if (obstacle.isPresent()) {
+                return Optional.of(
+                        "I did not stop " + check.host() + ". " + obstacle.get().summary() + " "
+                                + FindingText.firstCure(obstacle.get()).replaceFirst("\\.$", ""));
+            }
         }
         if (isBeyondGuarding() || givesBack() || isAsUnclearAsApproved(seen)) {
             return Optional.empty();

@@ -99,7 +99,7 @@ final class StepRunner implements AutoCloseable {
         if (attempt.isNothing()) {
             return verified(mark, "nothing to undo", seen, true);
         }
-        if (attempt.proof(seen) instanceof Verdict.Holds(var words)) {
+        if (attempt.lasting().isZero() && attempt.proof(seen) instanceof Verdict.Holds(var words)) {
             return verified(mark, words, seen, attempt.step().changes());
         }
         return attempt.isLook() ? prove(mark) : change(progress, attempt, seen);
@@ -197,6 +197,7 @@ final class StepRunner implements AutoCloseable {
         var step = attempt.step();
         hostLog.listen(mark, step.action());
         Optional<StepTimeout> begun = Optional.empty();
+        Optional<Duration> holdsSince = Optional.empty();
         var since = clock.elapsed();
         while (true) {
             var seen = looks.waiting(since);
@@ -205,9 +206,16 @@ final class StepRunner implements AutoCloseable {
             hostLog.flush(mark);
             switch (attempt.confirmedProof(seen)) {
                 case Verdict.Holds(var words) -> {
-                    return verified(mark, words, seen, false);
+                    holdsSince = holdsSince.or(() -> Optional.of(clock.elapsed()));
+                    if (clock.elapsed().minus(holdsSince.get()).compareTo(attempt.lasting()) >= 0) {
+                        return verified(mark, words, seen, false);
+                    }
+                    if (isHeldBack()) {
+                        return true;
+                    }
                 }
                 case Verdict.Not(var why, var never) -> {
+                    holdsSince = Optional.empty();
                     // A step that only looks leaves nothing half done, even after an hour's wait for a learner.
                     if (attempt.isLook() ? isHeldBack() : goingDown.getAsBoolean()) {
                         return true;

@@ -1,7 +1,9 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.layout.StepLabel.Part;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.RestartCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,7 @@ public record Phase(String name, Optional<String> host, int first, int last) {
         RESTORE("Restore"),
         JOIN("Join"),
         START("Start"),
+        RESTART("Restart"),
         TIDY("Clean up"),
         VERIFY("Verify");
 
@@ -49,6 +52,7 @@ public record Phase(String name, Optional<String> host, int first, int last) {
                 .mapToObj(number -> StepLabel.of(plan, number))
                 .toList();
         var aims = aims(labels);
+        nameRestarts(plan, aims);
         var phases = new ArrayList<Phase>();
         var from = 0;
         for (var to = 1; to <= aims.size(); to++) {
@@ -69,6 +73,27 @@ public record Phase(String name, Optional<String> host, int first, int last) {
     /// `Rejoin 10.0.1.2`.
     public String title() {
         return name + host.map(" "::concat).orElse("");
+    }
+
+    static boolean restarts(Plan plan) {
+        return plan.steps().stream().anyMatch(step -> step.before() instanceof RestartCheck.ComesBack);
+    }
+
+    /// The restart of a running member is one phase, from the move of the lead until it has caught up.
+    private static void nameRestarts(Plan plan, List<Aim> aims) {
+        var steps = plan.steps();
+        for (var stop = 0; stop < steps.size(); stop++) {
+            if (steps.get(stop).before() instanceof RestartCheck.ComesBack check) {
+                var at = stop > 0 && steps.get(stop - 1).action().change() instanceof Change.MoveLeader
+                        ? stop - 1
+                        : stop;
+                do {
+                    aims.set(
+                            at,
+                            new Aim(Purpose.RESTART, Optional.of(check.host().value())));
+                } while (!(steps.get(at++).after() instanceof RestartCheck.Steady));
+            }
+        }
     }
 
     private static List<Aim> aims(List<StepLabel> labels) {

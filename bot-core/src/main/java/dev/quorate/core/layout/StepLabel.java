@@ -9,6 +9,7 @@ import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.SpaceCheck;
+import dev.quorate.core.plan.RestartCheck;
 import dev.quorate.core.plan.Step;
 import java.util.Optional;
 /// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its proof, so
@@ -48,6 +49,9 @@ record StepLabel(String words, Part part, Optional<String> host) {
             case Action.Look _ -> look(step);
             case Action.SaveSnapshot save ->
                 anywhere("Snapshot from " + save.endpoint().host(), Part.BACK_UP);
+            case Action.MoveLeader move
+            when Phase.restarts(plan) && !ledAtFirst(plan, move.from()) ->
+                anywhere("Hand over if it leads", Part.HAND_OVER);
             case Action.MoveLeader move -> anywhere("Make " + where(plan, move.to()) + " leader", Part.HAND_OVER);
             case Action.RemoveMember(var member) -> at(where(plan, member), "Remove the member", Part.TAKE_OUT);
             case Action.AddLearner(var url) -> at(url.host(), "Add a learner", Part.JOIN);
@@ -62,6 +66,9 @@ record StepLabel(String words, Part part, Optional<String> host) {
                 anywhere("Compact " + compact.endpoint().host(), Part.COMPACT);
             case Action.Defragment one -> anywhere("Defragment " + where(plan, one.member()), Part.DEFRAGMENT);
             case Action.Fence on -> at(on, "Stop " + program(on.unit()), Part.STOP);
+            case Action.StopMember on
+            when step.before() instanceof RestartCheck.ComesBack ->
+                at(on, "Stop " + program(on.unit()) + " if it will come back", Part.STOP);
             case Action.StopMember on -> at(on, "Stop " + program(on.unit()), Part.STOP);
             case Action.Disable on -> at(on, "Disable at boot", Part.STOP);
             case Action.SetAside on -> at(on, "Move its data aside", Part.STOP);
@@ -90,7 +97,7 @@ record StepLabel(String words, Part part, Optional<String> host) {
     /// A step that only looks is named after its proof. One that is not listed here keeps its title.
     private static StepLabel look(Step step) {
         return switch (step.after()) {
-            case ClusterCheck.CaughtUp _ -> anywhere("Catch up", Part.LOOK);
+            case ClusterCheck.CaughtUp _, RestartCheck.Steady _ -> anywhere("Catch up", Part.LOOK);
             case ClusterCheck.AllHealthy _, RecoveryCheck.AllBack _ -> anywhere("Check health", Part.LOOK);
             case ClusterCheck.StandsAlone _ -> anywhere("Check that it is alone", Part.LOOK);
             case DataCheck.WritesAlone _, SpaceCheck.TakesWrites _ -> anywhere("Try a write", Part.LOOK);
@@ -98,6 +105,10 @@ record StepLabel(String words, Part part, Optional<String> host) {
             case HostCheck.RestartsFromLog check -> at(check.host().value(), "Check the next restart", Part.LOOK);
             default -> anywhere(step.title(), Part.LOOK);
         };
+    }
+
+    private static boolean ledAtFirst(Plan plan, MemberId member) {
+        return member.hex().equals(plan.fingerprint().facts().get("leader"));
     }
 
     private static boolean endsRemoval(Plan plan, int number) {

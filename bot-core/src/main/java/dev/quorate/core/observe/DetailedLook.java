@@ -35,9 +35,15 @@ public record DetailedLook(Watched cluster, Clock clock) {
         var all = wanted.contains(Detail.VITALS) || wanted.contains(Detail.CERTIFICATES);
         Examiner.Reading stored =
                 wanted.contains(Detail.ALL_STORED_DATA) ? new StoredData(cluster, clock)::in : look -> look;
-        closer = all || wanted.contains(Detail.CAUSES)
-                ? new Examiner(cluster, clock).in(closer, all, stored)
-                : stored.in(closer);
+        if (wanted.contains(Detail.RESTART)) {
+            closer = new NextStarts(cluster, clock).beforeStop(closer, focus, stored);
+        } else if (wanted.contains(Detail.NEXT_START)) {
+            closer = new NextStarts(cluster, clock).forQuestion(closer, stored);
+        } else if (all || wanted.contains(Detail.CAUSES)) {
+            closer = new Examiner(cluster, clock).in(closer, all, stored);
+        } else {
+            closer = stored.in(closer);
+        }
         if (wanted.contains(Detail.CERTIFICATES)) {
             closer = new EndpointExams(cluster, clock).withCertificates(closer);
         }

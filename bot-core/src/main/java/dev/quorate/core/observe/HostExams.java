@@ -18,6 +18,10 @@ record HostExams(Watched cluster, Clock clock) {
     /// Examines these hosts in parallel. One that the look did not reach, or that does not answer in time, gets no
     /// entry.
     Map<Address, HostExam> of(List<Address> hosts, ClusterState seen) throws InterruptedException {
+        return of(hosts, seen, DEADLINE);
+    }
+
+    Map<Address, HostExam> of(List<Address> hosts, ClusterState seen, Duration deadline) throws InterruptedException {
         var exams = new ConcurrentHashMap<Address, HostExam>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var _ = Observer.all(hosts.stream()
@@ -25,7 +29,7 @@ record HostExams(Watched cluster, Clock clock) {
                     .filter(HostView.Reached.class::isInstance)
                     .map(HostView.Reached.class::cast)
                     .map(host -> threads.submit(
-                            () -> cluster.hosts().examine(host, DEADLINE).map(exam -> exams.put(host.address(), exam))))
+                            () -> cluster.hosts().examine(host, deadline).map(exam -> exams.put(host.address(), exam))))
                     .toList());
         }
         return exams;

@@ -41,14 +41,14 @@ public record UpgradeLook(Watched cluster, Clock clock) {
         return new Seen(seen, new UpgradeCheck(seen, to, stored(read)).answer());
     }
 
+    static Duration deadline(EndpointView.Answered view) {
+        return DEADLINE.plusSeconds(view.status().dbBytes() / BYTES_A_SECOND);
+    }
+
     private Map<MemberId, StoredMembers> stored(List<EndpointView.Answered> views) {
         var stored = new HashMap<MemberId, StoredMembers>();
-        views.forEach(view -> stored.put(
-                view.status().memberId(),
-                cluster.etcd()
-                        .members(
-                                view.endpoint(),
-                                DEADLINE.plusSeconds(view.status().dbBytes() / BYTES_A_SECOND))));
+        views.forEach(
+                view -> stored.put(view.status().memberId(), cluster.etcd().members(view.endpoint(), deadline(view))));
         return stored;
     }
 }

@@ -67,6 +67,7 @@ final class Canonical {
             case SpaceCheck _ -> {}
             case Check.Anything _,
                     CureCheck _,
+                    RestartCheck _,
                     RecoveryCheck.DownWithMore _,
                     RecoveryCheck.MayServe _,
                     RecoveryCheck.NoOldAlarm _,

@@ -1,12 +1,13 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.ClusterState;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
 /// A condition on a look, as a value. The same check is evaluated before a step, after it, and after a crash.
 public sealed interface Check
-        permits Check.Anything, ClusterCheck, CureCheck, DataCheck, HostCheck, RecoveryCheck, SpaceCheck {
+        permits Check.Anything, ClusterCheck, CureCheck, DataCheck, HostCheck, RecoveryCheck, RestartCheck, SpaceCheck {
     /// What must hold, as a clause for people: `etcd.service on 10.0.1.2 is running`. It may be reworded at any time,
     /// because a digest covers `HashedWords` instead.
     String words();
@@ -28,6 +29,11 @@ public sealed interface Check
     /// back.
     default Optional<Check> reason() {
         return Optional.empty();
+    }
+
+    /// How long a step that only looks must see this hold without a break.
+    default Duration lasting() {
+        return Duration.ZERO;
     }
 
     /// Always holds. Guards and drift are still checked.

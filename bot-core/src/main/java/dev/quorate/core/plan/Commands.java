@@ -57,6 +57,8 @@ public final class Commands {
             case SpaceCheck.Compacted _ -> List.of();
             case SpaceCheck.Disarmed _ -> List.of(etcdctl.says("alarm list"));
             case SpaceCheck.TakesWrites _ -> List.of(etcdctl.says("lease grant 60"));
+            case RestartCheck.ComesBack _, RestartCheck.Steady _ -> List.of(etcdctl.status());
+            case RestartCheck.Resumed(var host, var unit) -> List.of(show(host, unit, "LoadState,ActiveState"));
             case CureCheck.OwnedBy _ -> List.of();
             case ClusterCheck.NoneAnswers _ -> List.of(etcdctl.anybody());
             case HostCheck.Enabled(var host, var unit, _) ->

@@ -19,6 +19,11 @@ public enum Detail {
     /// The certificates of every member and of the bot: from the files, and else from the ports. etcd logs each visit
     /// to its peer port as a rejected connection, so this is not for every minute.
     CERTIFICATES,
+    /// VITALS, and a trial of the files, the program and the settings that each running member's next start would read.
+    NEXT_START,
+    /// NEXT_START for somebody who is about to stop a member. It waits longer, may start a container to try an image,
+    /// and reads the databases if an upgrade depends on them.
+    RESTART,
     /// CAUSES for every member, and a first sample of each one's metrics.
     VITALS
 }

@@ -15,6 +15,7 @@ final class HashedWords {
             case HostCheck host -> of(host);
             case RecoveryCheck recovery -> of(recovery);
             case SpaceCheck _ -> "";
+            case RestartCheck _ -> "";
             case CureCheck _ -> "";
         };
     }

@@ -2,6 +2,7 @@ package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Url;
+import java.util.List;
 
 /// A need that is tried on one host. Trying it writes nothing.
 public sealed interface Probe extends Need {
@@ -35,6 +36,24 @@ public sealed interface Probe extends Need {
 
     /// The file has content that the unit can read as this user.
     record Certificate(Address host, String unit, String path, String user) implements Probe {}
+
+    /// The file holds a certificate, and `key` belongs to it. `key` is empty for an authority.
+    record KeyPair(Address host, String certificate, String key) implements Probe {}
+
+    /// The files of variables that the unit insists on are there.
+    record SettingsFiles(Address host, String unit) implements Probe {}
+
+    /// The engine has the image, so that a start need not pull it.
+    record Image(Address host, String engine, String image) implements Probe {}
+
+    /// etcd runs, and accepts these words and these variables, which are written as flags. It is only asked for its
+    /// version. `program` is a path, or `ENGINE IMAGE PROGRAM`.
+    record Flags(Address host, String program, List<String> words, List<String> variables) implements Probe {
+        public Flags {
+            words = List.copyOf(words);
+            variables = List.copyOf(variables);
+        }
+    }
 
     /// The tool runs in the way in which a restore into this directory would run it.
     record RestoreTool(Address host, String dataDirectory, String program, String owner) implements Probe {}

@@ -14,7 +14,9 @@ final class ProbeText {
                     Probe.WritableData _ -> "directories";
             case Probe.Space _ -> "disk space";
             case Probe.Reload _, Probe.User _, Probe.Program _, Probe.RestoreTool _, Probe.BackupTool _ -> "tools";
-            case Probe.Certificate _ -> "certificate files";
+            case Probe.Certificate _, Probe.KeyPair _ -> "certificate files";
+            case Probe.SettingsFiles _, Probe.Flags _ -> "etcd's settings";
+            case Probe.Image _ -> "etcd's image";
             case Probe.Connection _, Probe.Listener _ -> "the peer port";
         };
     }
@@ -24,7 +26,7 @@ final class ProbeText {
         return new Readiness.Obstacle("On " + probe.host() + ", " + why + ".", cure(probe));
     }
 
-    private static String cure(Probe probe) {
+    static String cure(Probe probe) {
         return switch (probe) {
             case Probe.Reload(var host) -> "Make `systemctl daemon-reload` work on " + host + ".";
             case Probe.Directory(var host, var path) -> "Make " + path + " writable for root on " + host + ".";
@@ -40,6 +42,14 @@ final class ProbeText {
             case Probe.Program(var host, _, var path) -> "Install " + path + " on " + host + ".";
             case Probe.Certificate(var host, _, var path, var user) ->
                 "Put " + path + " in place on " + host + ", readable for " + user + ".";
+            case Probe.KeyPair(var host, var certificate, var key) ->
+                "Put a valid " + certificate + (key.isEmpty() ? "" : " and its key " + key) + " in place on " + host
+                        + ".";
+            case Probe.SettingsFiles(var host, _) -> "Put that file back on " + host + ".";
+            case Probe.Image(var host, var engine, _) ->
+                "Pull the image with " + engine + " on " + host + ", or correct its name.";
+            case Probe.Flags(var host, _, _, _) ->
+                "Correct that on " + host + ". After a change of the unit, reload systemd.";
             case Probe.RestoreTool(var host, _, _, _) ->
                 "Put a working `etcdutl` of the cluster's version (before etcd 3.5: `etcdctl`) into /usr/local/bin on "
                         + host + ".";

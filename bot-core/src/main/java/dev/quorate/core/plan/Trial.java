@@ -5,7 +5,6 @@ import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
@@ -19,14 +18,6 @@ import java.util.stream.Stream;
 
 /// Decides what to ask the hosts so that the steps of a plan can finish, and what their answers mean. Pure.
 public final class Trial {
-    private static final List<String> CERTIFICATES = List.of(
-            "ETCD_CERT_FILE",
-            "ETCD_KEY_FILE",
-            "ETCD_TRUSTED_CA_FILE",
-            "ETCD_PEER_CERT_FILE",
-            "ETCD_PEER_KEY_FILE",
-            "ETCD_PEER_TRUSTED_CA_FILE");
-
     private final Plan plan;
     private final ClusterState seen;
     private final List<Effects> remaining;
@@ -125,7 +116,8 @@ public final class Trial {
     private Stream<Probe> ofSteps() {
         return needs.stream().flatMap(need -> switch (need) {
             case Probe probe -> Stream.of(probe);
-            case Need.Startable(var host, _) -> seen.unit(host).stream().flatMap(unit -> files(host, unit));
+            case Need.Startable(var host, _) ->
+                seen.unit(host).stream().flatMap(unit -> new StartNeeds(host, unit).files());
             case Need.Newcomer(var url) ->
                 starts.stream()
                         .filter(start -> start.peerUrl().equals(url))
@@ -136,28 +128,6 @@ public final class Trial {
                 snapshot(path).stream().flatMap(found -> space(host, DiskSpace.forMember(found.bytes())));
             case Need.Administration _, Need.NoAlarm _, Need.OwnDisk _ -> Stream.empty();
         });
-    }
-
-    /// A masked unit shows no settings, and so has no files to try.
-    private static Stream<Probe> files(Address host, HostView.UnitFacts unit) {
-        var user = unit.user().isEmpty() || unit.container().isPresent() ? "root" : unit.user();
-        var program = unit.arguments().stream()
-                .limit(1)
-                .filter(path -> path.startsWith("/") && !unit.isPod())
-                .<Probe>map(path -> new Probe.Program(host, unit.name(), path));
-        var certificates = CERTIFICATES.stream()
-                .filter(_ -> !isWrapped(unit))
-                .flatMap(variable -> unit.onHost(variable).stream())
-                .filter(path -> path.startsWith("/"))
-                .<Probe>map(path -> new Probe.Certificate(host, unit.name(), path, user));
-        return Stream.concat(program, certificates);
-    }
-
-    /// A wrapper may start etcd in a container of its own, where the paths mean other files.
-    private static boolean isWrapped(HostView.UnitFacts unit) {
-        return unit.container().isEmpty()
-                && unit.shellText().isEmpty()
-                && !unit.script().matches("(.*/)?etcd2?");
     }
 
     private Stream<Probe> space(Address host, long bytes) {

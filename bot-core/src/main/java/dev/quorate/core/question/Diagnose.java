@@ -18,6 +18,7 @@ import dev.quorate.core.plan.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,9 @@ public record Diagnose() implements Question {
 
     @Override
     public Set<Detail> details() {
-        return new Health().details();
+        var details = EnumSet.of(Detail.NEXT_START);
+        details.addAll(new Health().details());
+        return details;
     }
 
     @Override

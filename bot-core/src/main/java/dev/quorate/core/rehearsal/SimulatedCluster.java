@@ -178,6 +178,16 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         inject(Fault.POWER_ON, number);
     }
 
+    /// Puts another etcd on the host's disk. The running one goes on.
+    public synchronized void install(int number, Version version) {
+        world.host(number).installed = version;
+    }
+
+    /// Leaves so many bytes free on the disk of the host's data.
+    public synchronized void leaveFree(int number, long bytes) {
+        world.host(number).freeBytes = bytes;
+    }
+
     /// Puts a drop-in at this path on the host and makes systemd read it.
     public synchronized void leave(int number, String path, String content) {
         world.host(number).files.put(path, content);

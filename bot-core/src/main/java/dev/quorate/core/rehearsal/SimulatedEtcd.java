@@ -145,7 +145,7 @@ final class SimulatedEtcd {
         return new EndpointView.Status(
                 raft.id,
                 member.id(),
-                world.version,
+                world.versionOf(member),
                 raft.leader,
                 raft.term,
                 raft.revision + 10,

@@ -46,7 +46,9 @@ final class SimulatedHost {
     }
 
     private final Kind kind;
-    private final Version version;
+    /// What the next start runs, and what the last one did.
+    Version installed;
+    Version runs;
 
     final Address address;
     final String name;
@@ -86,7 +88,8 @@ final class SimulatedHost {
 
     SimulatedHost(int number, Kind kind, Version version) {
         this.kind = kind;
-        this.version = version;
+        installed = version;
+        runs = version;
         wanted = kind != Kind.SPARE;
         enabled = kind != Kind.SPARE;
         address = new Address("10.0.1." + number);
@@ -229,7 +232,7 @@ final class SimulatedHost {
         return log.filter(_ -> mounted && directory.equals(DATA))
                 .<LogRead>map(id -> new LogRead.Read(
                         raft.copy(id).end(),
-                        Optional.of(raft.copy(id).database()).filter(_ -> version.generation() == Generation.V3)))
+                        Optional.of(raft.copy(id).database()).filter(_ -> runs.generation() == Generation.V3)))
                 .orElseGet(() -> new LogRead.NotRead(address + ": " + directory + " holds no log."));
     }
 
@@ -249,7 +252,7 @@ final class SimulatedHost {
                 masked && !withFocus ? Optional.empty() : Optional.of(data),
                 freeBytes,
                 log.isPresent() ? LOG_BYTES : 0,
-                Optional.of(version),
+                Optional.of(installed),
                 List.of("/usr/bin/etcdutl", "/usr/bin/etcdctl"),
                 mounted
                         ? Symptoms.NONE

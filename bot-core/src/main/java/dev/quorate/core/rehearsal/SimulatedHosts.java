@@ -92,6 +92,10 @@ final class SimulatedHosts {
                     Probe.User _,
                     Probe.Program _,
                     Probe.Certificate _,
+                    Probe.KeyPair _,
+                    Probe.SettingsFiles _,
+                    Probe.Image _,
+                    Probe.Flags _,
                     Probe.RestoreTool _,
                     Probe.BackupTool _ -> MET;
         };

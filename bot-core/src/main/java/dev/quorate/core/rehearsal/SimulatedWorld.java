@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /// cluster.
 final class SimulatedWorld {
     final SimulatedRaft raft = new SimulatedRaft();
-    /// What all members run, and what is installed on all hosts.
+    /// What all members run at first.
     final Version version;
     /// Every changing action that took effect, in order.
     final List<String> acts = new ArrayList<>();
@@ -93,6 +93,14 @@ final class SimulatedWorld {
                 .map(raft.members::get);
     }
 
+    Version versionOf(Member member) {
+        return hosts.stream()
+                .filter(host -> host.running && host.log.equals(Optional.of(member.id())))
+                .map(host -> host.runs)
+                .findFirst()
+                .orElse(version);
+    }
+
     boolean answers(Member member) {
         return hosts.stream().anyMatch(host -> host.answers() && host.log.equals(Optional.of(member.id())));
     }
@@ -133,6 +141,7 @@ final class SimulatedWorld {
             return;
         }
         host.running = true;
+        host.runs = host.installed;
         host.log = Optional.of(member.get().id());
         if (standsAlone(host)) {
             raft.standAlone(member.get().id());

@@ -71,7 +71,12 @@ record World(
                                 danger("two adds", adds(change) && (learners | (voters & ~published)) != 0),
                                 danger("a healthy vote is spent", spendsVote(change)),
                                 danger("a dead learner gets a vote", promotesSilent(change)),
-                                danger("an upgrade", isMixed() && !leavesEveryVote(change)),
+                                danger(
+                                        "an upgrade",
+                                        isMixed()
+                                                && !(change instanceof Change.Stop
+                                                        || change instanceof Change.MoveLeader)
+                                                && !leavesEveryVote(change)),
                                 danger("etcd refuses", !etcdTakes(change)))
                         .flatMap(Optional::stream)
                         .findFirst();

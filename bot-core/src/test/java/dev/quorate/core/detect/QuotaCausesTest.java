@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ final class QuotaCausesTest {
     @Test
     void mixed_versions_are_a_note() {
         var ward = new Ward();
-        ward.scene.version(3, "3.6.17");
+        ward.scene.version(3, "3.6.17").host(3, host -> host.installed = Version.parse("3.6.17"));
 
         assertThat(ward.only("versions-mixed cluster").summary())
                 .contains("3.5.16 on 10.0.1.1 and 10.0.1.2; 3.6.17 on 10.0.1.3");

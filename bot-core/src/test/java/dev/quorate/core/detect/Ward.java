@@ -18,6 +18,7 @@ import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.finding.Finding;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class Ward {
     Ward(String version) {
         this.version = version;
         for (var number = 1; number <= 3; number++) {
-            scene.version(number, version);
+            scene.version(number, version).host(number, host -> host.installed = Version.parse(version));
             var text = resource("metrics/" + version + ".txt");
             first.put(number, new ArrayList<>(List.of(text)));
             second.put(number, new ArrayList<>(List.of(text)));

@@ -4,21 +4,18 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Guard;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
-import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
 import dev.quorate.core.plan.DataCheck;
-import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
-import dev.quorate.core.plan.Undo;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.DataGuards;
 import dev.quorate.runbooks.steps.EtcdHost;
@@ -32,6 +29,7 @@ import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.SimplerRemedies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Starts a member's etcd from its own log. A running member is stopped first, if the cluster can spare it.
@@ -49,6 +47,11 @@ public final class RestartMember implements Runbook {
     @Override
     public String summary() {
         return "start or restart etcd on one member, with the data that it has";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.RESTART);
     }
 
     @Override
@@ -83,24 +86,50 @@ public final class RestartMember implements Runbook {
                     place.address() + " holds data from before a restore. It can never rejoin with that.",
                     "Ask `replace member " + place.address() + "`, which sets that data aside.");
         }
+        if (now.health().healthy(member)) {
+            var restart = new Restart(now, member, place);
+            return restart.refusal(refusals).<Planned>map(refusal -> refusal).orElseGet(() -> whileUp(now, restart));
+        }
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
                 .or(guards::unit)
                 .or(guards::directory)
                 .or(() -> guards.logOf(member.id(), now.health().id()))
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> now.health().healthy(member) || remembers(place)
+                .orElseGet(() -> remembers(place)
                         ? now.planWithoutComparison(
-                                "restart member " + member.where() + " in "
-                                        + now.ask().cluster(),
+                                title(now, member),
                                 List.of(place.focus()),
                                 remarks(now, member),
-                                steps(now, member, place))
+                                whileDown(now, member, place))
                         : refusals.no(
                                 "The data on " + member.where()
                                         + " is gone, damaged or an older copy. Starting etcd like that can lose"
                                         + " acknowledged writes.",
                                 "Ask `replace member " + member.where() + "`."));
+    }
+
+    private static String title(PlanContext now, Member member) {
+        return "restart member " + member.where() + " in " + now.ask().cluster();
+    }
+
+    private static Plan whileUp(PlanContext now, Restart restart) {
+        var member = restart.member();
+        var upgrade = new Upgrade(now, List.of(restart));
+        var ends = upgrade.endsWith(restart);
+        var steps = new ArrayList<Step>();
+        ends.ifPresent(_ -> steps.add(now.backup()));
+        if (now.mayLead(member) && now.generation() == Generation.V3) {
+            steps.add(now.moveLeaderFrom(member));
+        }
+        steps.addAll(restart.steps(ends));
+        return now.planWithoutComparison(
+                title(now, member) + upgrade.title(),
+                List.of(restart.place().focus()),
+                Stream.of(upgrade.remarks(), restart.doubts(), remarks(now, member))
+                        .flatMap(List::stream)
+                        .toList(),
+                steps);
     }
 
     private static List<String> remarks(PlanContext now, Member member) {
@@ -121,36 +150,16 @@ public final class RestartMember implements Runbook {
                 .isPresent();
     }
 
-    private static List<Step> steps(PlanContext now, Member member, EtcdHost place) {
-        var at = place.address();
-        var unit = place.unit().name();
-        var url = member.peerUrls().getFirst();
-        var healthy = now.health().healthy(member);
+    private static List<Step> whileDown(PlanContext now, Member member, EtcdHost place) {
         var steps = new ArrayList<Step>();
-        if (now.mayLead(member) && now.generation() == Generation.V3) {
+        if (now.leads(member) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(member));
         }
-        steps.add(
-                healthy
-                        ? HostSteps.stop(place, member, new Check.Anything())
-                        : HostSteps.fence(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
+        steps.add(HostSteps.fence(place, Risk.CHANGING, new ClusterCheck.StillDown(member.id())));
         steps.add(HostSteps.unmaskUnchanged(
-                        place,
-                        healthy ? new Check.Anything() : new DataCheck.DownWithoutMore(member.id(), at),
-                        Risk.CHANGING)
+                        place, new DataCheck.DownWithoutMore(member.id(), place.address()), Risk.CHANGING)
                 .forGood());
-        steps.add(new Step(
-                "Start " + unit + " on " + at,
-                Risk.CHANGING,
-                at.value(),
-                new HostCheck.HoldsLog(
-                        at,
-                        place.data(),
-                        new HostView.WalIdentity(member.id(), now.health().id())),
-                new Action.Start(at, unit, url),
-                new ClusterCheck.Answers(at, unit, url),
-                new Undo.NotNeeded(),
-                120));
+        steps.add(Restart.start(now, member, place, Risk.CHANGING));
         return steps;
     }
 }

@@ -104,6 +104,15 @@ public final class ByHand {
         return commands("Do not start a member that has newer data than the cluster.");
     }
 
+    public Refusal restart(List<Member> order) {
+        order.forEach(member -> {
+            on(member.peerUrls().getFirst().address(), "down && " + HandCommands.UP_WITH_DATA);
+            lines.add("Ask me `health`, and go on only when all members are up");
+        });
+        return commands("I cannot see whether they will come back: ask `certificates` first, and check which etcd is"
+                + " installed.");
+    }
+
     /// `voters`: as a member without quorum lists them; none where none answers.
     public Refusal recover(String word, List<Member> voters) {
         var seats = seats(voters);

@@ -207,7 +207,10 @@ public record PlanContext(Ask ask, ClusterState seen, ClusterHealth.Clear health
 
     /// Also covers a member that does not lead yet: leadership can change at any time, and a leader is never removed.
     public Step moveLeaderFrom(Member leader) {
-        var to = nextLeader(leader).orElseThrow();
+        return moveLeader(leader, nextLeader(leader).orElseThrow());
+    }
+
+    public Step moveLeader(Member leader, Member to) {
         return new Step(
                 "Move leadership from " + leader.where() + " to " + to.where() + (leads(leader) ? "" : " if needed"),
                 Risk.CHANGING,

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Stands between the engine and its cluster, and lets a test do something at a certain moment: right before an
 /// act, or after so many looks at endpoints. The bot waits meanwhile, so that no test races with it.
@@ -53,6 +54,8 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     public volatile boolean snapshotsIntact = true;
     public final AtomicInteger snapshotsRead = new AtomicInteger();
 
+    /// What the hosts answer to these probes. Others get no answer.
+    public final Map<Probe, Probe.Result> answers = new ConcurrentHashMap<>();
     /// What etcd says about the bot's rights.
     public volatile Probe.Result rights = new Probe.Result.Met();
     /// The cluster's database, if the test needs a large one.
@@ -211,6 +214,14 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     @Override
     public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
         return showsLogs ? cluster.examine(host, deadline) : Optional.empty();
+    }
+
+    @Override
+    public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return probes.stream()
+                .filter(answers::containsKey)
+                .distinct()
+                .collect(Collectors.toMap(probe -> probe, answers::get));
     }
 
     @Override

@@ -1,0 +1,74 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// What a unit's next start would hand to etcd itself.
+///
+/// - `program`: as the unit or the container names it
+/// - `words`: all that follows the program
+/// - `variables`: those that stand for a flag, by its name; none if a configuration file overrules them
+public record EtcdCommand(String program, List<String> words, SortedMap<String, String> variables) {
+    private static final String VARIABLE = "ETCD_";
+    private static final Pattern PROGRAM = Pattern.compile("(?:[\\w./-]*/)?etcd2?");
+    private static final Pattern SYNTAX = Pattern.compile("[$`;|&<>\\\\]");
+
+    public EtcdCommand {
+        words = List.copyOf(words);
+        variables = new TreeMap<>(variables);
+    }
+
+    /// Empty if a wrapper or the image decides what etcd gets, or a shell that has more to do than to start it.
+    public static Optional<EtcdCommand> of(HostView.UnitFacts unit) {
+        var environment = unit.container().map(Container::environment).orElse(unit.environment());
+        var all =
+                StartArguments.expanded(unit.container().map(Container::command).orElse(unit.arguments()), environment);
+        var isShell = unit.container().isEmpty() && unit.shellText().isPresent();
+        var own = isShell
+                ? all.stream()
+                        .skip(2)
+                        .dropWhile(word -> word.equals("exec") || word.matches("\\w+=.*"))
+                        .toList()
+                : all;
+        if (own.isEmpty()
+                || !PROGRAM.matcher(own.getFirst()).matches()
+                || (isShell && own.stream().anyMatch(SYNTAX.asPredicate()))) {
+            return Optional.empty();
+        }
+        var variables = new TreeMap<String, String>();
+        environment.forEach((name, value) -> {
+            if (name.matches(VARIABLE + "[A-Z0-9_]+")
+                    && !value.isEmpty()
+                    && unit.configFile().isEmpty()) {
+                variables.put(
+                        name.substring(VARIABLE.length())
+                                .toLowerCase(Locale.ROOT)
+                                .replace('_', '-'),
+                        value);
+            }
+        });
+        return Optional.of(new EtcdCommand(own.getFirst(), own.subList(1, own.size()), variables));
+    }
+
+    /// The names of the flags among these words, without dashes.
+    public static List<String> flags(List<String> words) {
+        return words.stream()
+                .filter(word -> word.matches("(?s)--?[a-z][\\w-]*(=.*)?"))
+                .map(word -> word.replaceFirst("^--?", "").split("=", 2)[0])
+                .distinct()
+                .toList();
+    }
+
+    /// The names of the flags that the unit gives to etcd, or to whatever passes them on.
+    public static List<String> flags(HostView.UnitFacts unit) {
+        return flags(unit.container().map(Container::command).orElseGet(() -> unit.expanded(unit.arguments())));
+    }
+
+    public static String variable(String flag) {
+        return VARIABLE + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+}

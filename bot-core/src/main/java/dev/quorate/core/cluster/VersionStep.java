@@ -1,0 +1,50 @@
+package dev.quorate.core.cluster;
+
+import java.util.Collections;
+import java.util.Optional;
+
+/// The step from the etcd that a member runs to the one that its next start would run.
+///
+/// - `oldest`: the oldest version that any member runs. Its minor version is the cluster's.
+public record VersionStep(Version from, Version to, Version oldest) {
+    public enum Kind {
+        NONE,
+        NEWER_PATCH,
+        OLDER_PATCH,
+        NEXT_MINOR,
+        /// To the cluster's minor version, in an upgrade that has not reached all members.
+        BACK,
+        TOO_OLD,
+        TOO_NEW
+    }
+
+    /// Empty if the member is down or runs etcd 2, or its host does not tell which version is installed.
+    public static Optional<VersionStep> of(ClusterState seen, Member member, Address host) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                        && clear.health().get(member.id()) instanceof ClusterHealth.Healthy healthy
+                        && clear.isAll(Generation.V3)
+                ? seen.facts(host)
+                        .flatMap(HostView.Facts::etcdVersion)
+                        .map(installed ->
+                                new VersionStep(healthy.version(), installed, Collections.min(clear.versions())))
+                : Optional.empty();
+    }
+
+    public Kind kind() {
+        if (to.sameMinor(from)) {
+            return to.equals(from) ? Kind.NONE : to.compareTo(from) > 0 ? Kind.NEWER_PATCH : Kind.OLDER_PATCH;
+        }
+        if (to.sameMinor(oldest)) {
+            return Kind.BACK;
+        }
+        if (to.compareTo(oldest) < 0) {
+            return Kind.TOO_OLD;
+        }
+        return to.major() == oldest.major() && to.minor() == oldest.minor() + 1 ? Kind.NEXT_MINOR : Kind.TOO_NEW;
+    }
+
+    /// `3.6`
+    public static String line(Version version) {
+        return version.major() + "." + version.minor();
+    }
+}

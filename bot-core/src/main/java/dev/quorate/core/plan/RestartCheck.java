@@ -1,0 +1,108 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Version;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// A check of the plans that restart a running member. `version` is the etcd that the plan found installed on the
+/// host, and empty if the host does not tell. `healthy` is how many voters were healthy then.
+public sealed interface RestartCheck extends Check {
+    /// The host was tried just now, and it and the cluster are as planned. This package cannot see the detectors, so
+    /// the engine asks them what the trial means, among its guards.
+    record ComesBack(Address host, String version, int healthy) implements RestartCheck {
+        @Override
+        public String words() {
+            return "the certificates, settings, program and disk on " + host + " let etcd come back";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.RESTART);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.clearly(seen, health -> Looking.atUnit(seen, host, _ -> on(seen, health)));
+        }
+
+        private Verdict on(ClusterState seen, ClusterHealth.Clear health) {
+            var installed =
+                    seen.facts(host).flatMap(HostView.Facts::etcdVersion).map(Version::toString);
+            if (!version.isEmpty() && !installed.equals(Optional.of(version))) {
+                return Verdict.not("the plan is for etcd " + version + ", and " + host + " now has "
+                        + installed.orElse("one that does not tell its version"));
+            }
+            if (health.quorum().healthy() < healthy) {
+                return Verdict.not(down(health));
+            }
+            return seen.exam().of(host).flatMap(HostExam::nextStart).isPresent()
+                    ? Verdict.holds(words())
+                    : Verdict.not("I could not examine " + host + ", so I cannot tell whether etcd comes back there");
+        }
+    }
+
+    /// The member has read through the quorum, which it can only once it has applied all that the leader had
+    /// committed, and it stays healthy. A learner cannot read like that, so it only has to follow the leader.
+    record Steady(MemberId member, String version) implements RestartCheck {
+        @Override
+        public String words() {
+            return "the member has caught up" + (version.isEmpty() ? "" : ", runs etcd " + version)
+                    + " and stays healthy for " + lasting().toSeconds() + " s";
+        }
+
+        /// etcd itself counts a peer as connected after this time. Clients need it too, to dial the member again.
+        @Override
+        public Duration lasting() {
+            return Duration.ofSeconds(5);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.clearly(seen, health -> {
+                var name = Looking.name(health, member);
+                return switch (health.health().get(member)) {
+                    case null -> Verdict.never(name + " is no longer in the cluster");
+                    case ClusterHealth.Down(var why) -> Verdict.not(name + " has not caught up: " + why);
+                    case ClusterHealth.Healthy(_, var runs, var applied) ->
+                        version.isEmpty() || version.equals(runs.toString())
+                                ? Verdict.holds(name + " runs etcd " + runs + ", and has caught up at index " + applied)
+                                : Verdict.never(name + " runs etcd " + runs + ", and the plan expects " + version);
+                };
+            });
+        }
+    }
+
+    /// The undo of a stop: the unit was asked to start. That the mask is gone is not enough, since the step after the
+    /// stop lifts it and starts nothing.
+    record Resumed(Address host, String unit) implements RestartCheck {
+        @Override
+        public String words() {
+            return unit + " on " + host + " is not masked, and was started";
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            return Looking.atUnit(
+                    seen,
+                    host,
+                    found -> found.masked() || found.activeState().equals("inactive")
+                            ? Verdict.not(unit + " is " + (found.masked() ? "masked" : "stopped"))
+                            : Verdict.holds(unit + " is " + found.activeState()));
+        }
+    }
+
+    private static String down(ClusterHealth.Clear health) {
+        return health.voters().stream()
+                .filter(voter -> !health.healthy(voter))
+                .map(voter -> voter.where() + " is down")
+                .collect(Collectors.joining(", and "));
+    }
+}

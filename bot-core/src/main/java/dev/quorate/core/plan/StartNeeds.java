@@ -1,0 +1,144 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.UnitUrls;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// What the next start of a unit reads from the disk, as probes. A masked unit shows no settings, and so has none.
+public record StartNeeds(Address host, HostView.UnitFacts unit) {
+    private static final Pattern SECRET_FLAG = Pattern.compile("--?[\\w-]*(?:token|password|secret)|--?discovery");
+    /// The settings whose value is a number, a switch or a URL. Other variables cannot be malformed, and may be secret.
+    private static final Pattern TYPED = Pattern.compile(
+            ".*-(urls|interval|timeout|count|bytes|limit|state|check|tls|auth|ticks|ops|ttl)|(max|enable|force|pre)-.*");
+    private static final String HIDDEN = "hidden";
+
+    /// The TLS files of one port.
+    private record Port(Optional<String> certificate, Optional<String> key, Optional<String> authority) {}
+
+    /// The program and the TLS files are there.
+    Stream<Probe> files() {
+        var user = unit.user().isEmpty() || unit.container().isPresent() ? "root" : unit.user();
+        var program = unit.arguments().stream()
+                .limit(1)
+                .filter(path -> path.startsWith("/") && !unit.isPod())
+                .<Probe>map(path -> new Probe.Program(host, unit.name(), path));
+        var certificates = ports().flatMap(port -> Stream.of(port.certificate, port.key, port.authority))
+                .flatMap(Optional::stream)
+                .<Probe>map(path -> new Probe.Certificate(host, unit.name(), path, user));
+        return Stream.concat(program, certificates);
+    }
+
+    /// Also tries what the files hold. `mayRunImage` allows a container to be started for that, without a network.
+    public List<Probe> all(boolean mayRunImage) {
+        var probes = new LinkedHashSet<>(files().toList());
+        if (!unit.environmentFiles().isEmpty() && !unit.isPod()) {
+            probes.add(new Probe.SettingsFiles(host, unit.name()));
+        }
+        if (!unit.user().matches("root|\\d*")) {
+            probes.add(new Probe.User(host, unit.user()));
+        }
+        ports().forEach(port -> {
+            port.certificate.ifPresent(path -> probes.add(new Probe.KeyPair(host, path, port.key.orElse(""))));
+            port.authority.ifPresent(path -> probes.add(new Probe.KeyPair(host, path, "")));
+        });
+        var container = unit.container().filter(one -> !one.isPod());
+        container.ifPresent(one -> probes.add(new Probe.Image(host, one.engine(), one.image())));
+        EtcdCommand.of(unit).ifPresent(command -> {
+            if (unit.container().isEmpty() && command.program().startsWith("/")) {
+                probes.add(new Probe.Program(host, unit.name(), command.program()));
+                probes.add(flags(command.program(), command));
+            }
+            container
+                    .filter(_ -> mayRunImage)
+                    .ifPresent(one ->
+                            probes.add(flags(one.engine() + " " + one.image() + " " + command.program(), command)));
+        });
+        return List.copyOf(probes);
+    }
+
+    /// A probe without a result counts for nothing.
+    public static StartTrial judge(List<Probe> probes, Map<Probe, Probe.Result> results) {
+        var lacks = new LinkedHashMap<String, StartTrial.Lack>();
+        var untried = new LinkedHashSet<String>();
+        for (var probe : probes) {
+            var failure = "I could not try " + ProbeText.kind(probe) + " on " + probe.host() + ": ";
+            switch (results.getOrDefault(probe, new Probe.Result.Met())) {
+                case Probe.Result.Met _, Probe.Result.Reset _ -> {}
+                case Probe.Result.Unmet(var why) ->
+                    lacks.putIfAbsent(
+                            why,
+                            new StartTrial.Lack(
+                                    probe instanceof Probe.Flags ? StartTrial.Kind.SETTING : StartTrial.Kind.FILE,
+                                    why,
+                                    ProbeText.cure(probe)));
+                case Probe.Result.Untried(var why) -> untried.add(failure + why + ".");
+                case Probe.Result.Unreached(var why) -> untried.add(failure + why + ".");
+            }
+        }
+        return new StartTrial(List.copyOf(lacks.values()), List.copyOf(untried));
+    }
+
+    private Probe flags(String program, EtcdCommand command) {
+        var variables = command.variables().entrySet().stream()
+                .filter(one -> TYPED.matcher(one.getKey()).matches())
+                .map(one -> "--" + one.getKey() + "=" + one.getValue())
+                .toList();
+        return new Probe.Flags(host, program, withoutSecrets(command.words()), withoutSecrets(variables));
+    }
+
+    /// sudo logs the words of each command. etcd takes any text for these flags, so nothing is missed.
+    private static List<String> withoutSecrets(List<String> words) {
+        var shown = new ArrayList<String>();
+        for (var word : words) {
+            var flag = word.split("=", 2)[0];
+            if (!shown.isEmpty() && SECRET_FLAG.matcher(shown.getLast()).matches()) {
+                shown.add(HIDDEN);
+            } else if (word.contains("=") && SECRET_FLAG.matcher(flag).matches()) {
+                shown.add(flag + "=" + HIDDEN);
+            } else {
+                shown.add(word.replaceAll("://[^/,]*@", "://"));
+            }
+        }
+        return shown;
+    }
+
+    /// etcd does not open the files for its clients unless it serves them with TLS.
+    private Stream<Port> ports() {
+        var clients = UnitUrls.of(unit, "ETCD_LISTEN_CLIENT_URLS");
+        var isPlain = !clients.isEmpty()
+                && clients.stream().allMatch(url -> url.scheme().equals("http"));
+        return isWrapped()
+                ? Stream.empty()
+                : Stream.concat(
+                        isPlain ? Stream.empty() : Stream.of(port("", "client")), Stream.of(port("peer-", "peer")));
+    }
+
+    private Port port(String prefix, String side) {
+        return new Port(
+                file(prefix, side, "cert-file"), file(prefix, side, "key-file"), file(prefix, side, "trusted-ca-file"));
+    }
+
+    private Optional<String> file(String prefix, String side, String name) {
+        return unit.configFile()
+                .map(file -> Optional.ofNullable(file.settings().get(side + "-transport-security." + name)))
+                .orElseGet(() -> unit.onHost(EtcdCommand.variable(prefix + name)))
+                .filter(path -> path.startsWith("/"));
+    }
+
+    /// A wrapper may start etcd in a container of its own, where the paths mean other files.
+    private boolean isWrapped() {
+        return unit.container().isEmpty()
+                && unit.shellText().isEmpty()
+                && !unit.script().matches("(.*/)?etcd2?");
+    }
+}

@@ -1,0 +1,114 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartTrial;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Check;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.RestartCheck;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.plan.Undo;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostGuards;
+import dev.quorate.runbooks.steps.HostSteps;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.SimplerRemedies;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The restart of one healthy member, alone or as a part of `restart members`.
+record Restart(PlanContext now, Member member, EtcdHost place) {
+    private static final int START_SECONDS = 120;
+    /// As long as kubeadm's startup probe waits.
+    private static final int POD_START_SECONDS = 250;
+
+    Optional<VersionStep> step() {
+        return VersionStep.of(now.seen(), member, place.address());
+    }
+
+    /// Returns why this member must not be stopped: "will it come back?"
+    Optional<Refusal> refusal(Refusals refusals) {
+        var guards = new HostGuards(refusals, now.seen(), place);
+        return new SimplerRemedies(refusals, now.seen())
+                .onHost(place)
+                .or(guards::unit)
+                .or(() -> Obstacles.toRestart(place.address(), now.seen()).map(refusals::forCause))
+                .or(guards::directory)
+                .or(() -> guards.logOf(member.id(), now.health().id()));
+    }
+
+    /// What "will it come back?" could not find out.
+    List<String> doubts() {
+        var at = place.address();
+        var doubts = new ArrayList<>(now.seen()
+                .exam()
+                .of(at)
+                .flatMap(HostExam::nextStart)
+                .map(StartTrial::untried)
+                .orElse(List.of()));
+        if (place.host().facts().etcdVersion().isEmpty()) {
+            doubts.add("I cannot read which etcd is installed on " + at + ". The restart may change its version.");
+        }
+        return doubts;
+    }
+
+    /// `ends` is the minor version that the whole cluster has for good once this member has started, if it does.
+    List<Step> steps(Optional<String> ends) {
+        var at = place.address();
+        var unit = place.unit().name();
+        var version = step().map(known -> known.to().toString()).orElse("");
+        var stop = new Step(
+                "Stop and mask " + unit + " on " + at + ", if it will come back",
+                Risk.CHANGING,
+                at.value(),
+                new RestartCheck.ComesBack(at, version, now.health().quorum().healthy()),
+                new Action.StopMember(at, unit, member.id()),
+                new HostCheck.Fenced(at, unit),
+                new Undo.By(
+                        "start etcd on " + at + " again, unless it has newer data",
+                        List.of(new Action.UnmaskAndStart(at, unit)),
+                        new RestartCheck.Resumed(at, unit)),
+                30);
+        return List.of(
+                stop,
+                HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.CHANGING)
+                        .forGood(),
+                ends.map(line -> start(now, member, place, Risk.DESTRUCTIVE)
+                                .sealing("the cluster is then on etcd " + line
+                                        + ", and the old version no longer starts"))
+                        .orElseGet(() -> start(now, member, place, Risk.CHANGING)),
+                VerifySteps.that(
+                        now.ask(),
+                        "Wait until " + at + " has caught up",
+                        new RestartCheck.Steady(member.id(), version),
+                        START_SECONDS));
+    }
+
+    static Step start(PlanContext now, Member member, EtcdHost place, Risk risk) {
+        var at = place.address();
+        var unit = place.unit().name();
+        var url = member.peerUrls().getFirst();
+        return new Step(
+                "Start " + unit + " on " + at,
+                risk,
+                at.value(),
+                new HostCheck.HoldsLog(
+                        at,
+                        place.data(),
+                        new HostView.WalIdentity(member.id(), now.health().id())),
+                new Action.Start(at, unit, url),
+                new ClusterCheck.Answers(at, unit, url),
+                new Undo.NotNeeded(),
+                place.unit().isPod() ? POD_START_SECONDS : START_SECONDS);
+    }
+}

@@ -1,0 +1,146 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Guard;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Runbook;
+import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.ByHand;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.HostWarnings;
+import dev.quorate.runbooks.steps.Leftovers;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
+import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.VerifySteps;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Restarts all members, one at a time and the leader last. With another etcd installed, that is the upgrade.
+public final class RestartMembers implements Runbook {
+    @Override
+    public String name() {
+        return "restart-members";
+    }
+
+    @Override
+    public Phrase phrase() {
+        return Phrase.of("restart members");
+    }
+
+    @Override
+    public String summary() {
+        return "restart one member at a time, the leader last; upgrades if a newer etcd is installed";
+    }
+
+    @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.RESTART);
+    }
+
+    @Override
+    public Planned plan(Ask ask, ClusterState seen) {
+        var refusals = new Refusals("I did not plan to restart the members of " + ask.cluster() + ".");
+        return Plans.withQuorum(ask, seen, now -> {
+            var order = now.health().voters().stream()
+                    .sorted(Comparator.comparing(now::leads).thenComparing(Member::where))
+                    .toList();
+            return refusal(now, order, refusals)
+                    .<Planned>map(refusal -> refusal)
+                    .orElseGet(() -> planFor(now, order, List.of(), refusals));
+        });
+    }
+
+    private static Optional<Refusal> refusal(PlanContext now, List<Member> order, Refusals refusals) {
+        var first = order.getFirst();
+        return order.stream()
+                .filter(member -> !now.health().healthy(member))
+                .findFirst()
+                .map(down -> refusals.no(
+                        down.where() + " is down. I restart all members only while all are healthy.",
+                        "Bring it back first. To see why it is down, ask `diagnose " + down.where() + "`."))
+                .or(() -> Guard.objection(
+                                new Change.Stop(first.id()),
+                                now.health(),
+                                first.peerUrls().getFirst())
+                        .map(objection -> refusals.no(objection.why(), objection.instead())))
+                .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(order)));
+    }
+
+    /// Takes up one member after the other; `ready` are those that will come back.
+    private static Planned planFor(PlanContext now, List<Member> order, List<Restart> ready, Refusals refusals) {
+        if (ready.size() == order.size()) {
+            var upgrade = new Upgrade(now, ready);
+            return upgrade.uneven(refusals).<Planned>map(refusal -> refusal).orElseGet(() -> plan(now, ready, upgrade));
+        }
+        var member = order.get(ready.size());
+        var host = member.peerUrls().getFirst().address();
+        if (ready.stream().anyMatch(other -> other.place().address().equals(host))) {
+            return refusals.no(
+                    "Several members run on " + host + ", and I support one etcd per host.",
+                    "Restart them by hand, one at a time and the leader last.");
+        }
+        return EtcdHost.at(
+                host,
+                now.seen(),
+                refusals,
+                place -> Leftovers.orElse(now, host, () -> {
+                    var restart = new Restart(now, member, place);
+                    return restart.refusal(refusals)
+                            .<Planned>map(refusal -> refusal)
+                            .orElseGet(() -> planFor(
+                                    now,
+                                    order,
+                                    Stream.concat(ready.stream(), Stream.of(restart))
+                                            .toList(),
+                                    refusals));
+                }));
+    }
+
+    private static Plan plan(PlanContext now, List<Restart> restarts, Upgrade upgrade) {
+        var steps = new ArrayList<Step>();
+        if (upgrade.changesMinor()) {
+            steps.add(now.backup());
+        }
+        for (var restart : restarts) {
+            if (now.generation() == Generation.V3) {
+                // An election may make any member the leader. One that is done takes over, if there is one.
+                var next = restart.equals(restarts.getFirst()) ? restarts.getLast() : restarts.getFirst();
+                steps.add(now.moveLeader(restart.member(), next.member()));
+            }
+            steps.addAll(restart.steps(upgrade.endsWith(restart)));
+        }
+        // A restart with a larger quota is a cure for NOSPACE, and leaves that alarm raised.
+        steps.add(
+                now.health().alarms().isEmpty()
+                        ? now.verifyHealth(restarts.size())
+                        : VerifySteps.that(
+                                now.ask(),
+                                "Verify that all " + restarts.size() + " voters are healthy",
+                                new ClusterCheck.HealthyVoters(restarts.size()),
+                                60));
+        var remarks = new ArrayList<>(upgrade.remarks());
+        remarks.add("I stop at the first member that would not come back or does not catch up. Clients that know"
+                + " only one member, as kubeadm's API server does, get no answer while that one restarts.");
+        restarts.forEach(restart -> remarks.addAll(restart.doubts()));
+        remarks.addAll(HostWarnings.of(now.seen()));
+        return now.planWithoutComparison(
+                "restart the members of " + now.ask().cluster() + upgrade.title(),
+                restarts.stream().map(restart -> restart.place().focus()).toList(),
+                remarks,
+                steps);
+    }
+}

@@ -1,0 +1,176 @@
+package dev.quorate.runbooks.care;
+
+import dev.quorate.core.cluster.DroppedFlags;
+import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.cluster.VersionStep.Kind;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What these restarts, in this order, do to the cluster's version, and what the approver must know about that.
+record Upgrade(PlanContext now, List<Restart> restarts) {
+    /// From these releases on, a cluster with authentication demands a login for the member list and for leases.
+    private static final List<Version> STRICTER_LOGINS =
+            List.of(new Version(3, 4, 42), new Version(3, 5, 28), new Version(3, 6, 9));
+
+    private Stream<VersionStep> steps() {
+        return restarts.stream().flatMap(restart -> restart.step().stream());
+    }
+
+    private List<VersionStep> changes() {
+        return steps().filter(step -> step.kind() != Kind.NONE).distinct().toList();
+    }
+
+    private Optional<VersionStep> minor() {
+        return steps().filter(step -> step.kind() == Kind.NEXT_MINOR).min(Comparator.comparing(VersionStep::from));
+    }
+
+    /// The end of the plan's title.
+    String title() {
+        var targets = changes().stream()
+                .map(VersionStep::to)
+                .distinct()
+                .sorted()
+                .map(Version::toString)
+                .toList();
+        var isUp = changes().stream().allMatch(step -> step.to().compareTo(step.from()) > 0);
+        return targets.isEmpty()
+                ? ""
+                : (isUp ? " and upgrade to etcd " : " with etcd ") + String.join(" and ", targets);
+    }
+
+    boolean changesMinor() {
+        return minor().isPresent();
+    }
+
+    /// Returns the new minor version if this restart is the one after which no member runs the old one.
+    Optional<String> endsWith(Restart restart) {
+        return last().filter(restart::equals).flatMap(Restart::step).map(step -> VersionStep.line(step.to()));
+    }
+
+    private Optional<Restart> last() {
+        var rising = restarts.stream()
+                .filter(one -> one.step()
+                        .filter(step -> step.kind() == Kind.NEXT_MINOR)
+                        .isPresent())
+                .toList();
+        var old = now.health().versions().stream()
+                .filter(now.version()::sameMinor)
+                .count();
+        return rising.isEmpty() || rising.size() < old ? Optional.empty() : Optional.of(rising.getLast());
+    }
+
+    /// A restart of all members must not end with two minor versions.
+    Optional<Refusal> uneven(Refusals refusals) {
+        var lines = steps().map(step -> VersionStep.line(step.to())).distinct().count();
+        if (lines < 2 && (minor().isEmpty() || steps().count() == restarts.size())) {
+            return Optional.empty();
+        }
+        var installed = restarts.stream()
+                .map(one -> one.place().address() + " has "
+                        + one.step().map(step -> step.to().toString()).orElse("one that I cannot read"))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return Optional.of(refusals.no(
+                "The hosts have different minor versions of etcd installed: " + installed + ".",
+                "Install the same one on all of them, without a restart. Then ask again."));
+    }
+
+    List<String> remarks() {
+        var remarks = new LinkedHashSet<String>();
+        changes().forEach(step -> remarks.add(announcement(step)));
+        minor().ifPresent(step -> {
+            remarks.add(wayBack(step));
+            steps().filter(one -> one.kind() == Kind.NEXT_MINOR).forEach(one -> remarks.addAll(traps(one)));
+            restarts.forEach(restart -> ignored(restart).ifPresent(remarks::add));
+        });
+        changes().stream()
+                .filter(step -> wantsLogins(step.to()) && !wantsLogins(step.from()))
+                .findFirst()
+                .ifPresent(step -> remarks.add("If authentication is on, etcd " + step.to()
+                        + " demands a login for the member list and for renewing leases. Patroni needs"
+                        + " 4.1.1 for that."));
+        steps().map(VersionStep::to)
+                .flatMap(to -> VersionEffect.of(to, VersionEffect.Moment.ANY_TIME).stream()
+                        .map(row -> row.words(to)))
+                .forEach(words -> remarks.add("WARNING: " + words + "."));
+        return List.copyOf(remarks);
+    }
+
+    private String announcement(VersionStep step) {
+        var hosts = restarts.stream()
+                .filter(one -> one.step().equals(Optional.of(step)))
+                .map(one -> one.place().address().value())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        var isOlder = step.to().compareTo(step.from()) < 0;
+        return (isOlder ? "WARNING: The older etcd " : "etcd ") + step.to() + " is installed on " + hosts
+                + ". The restart " + (isOlder ? "goes back" : "upgrades") + " from " + step.from() + "."
+                + (step.kind() == Kind.NEWER_PATCH ? " To go back, install that again and restart." : "");
+    }
+
+    private String wayBack(VersionStep step) {
+        var line = VersionStep.line(step.to());
+        var before = "install " + step.from() + " again and restart";
+        return last().map(last -> "WARNING: The way back ends with the restart of "
+                        + last.place().address()
+                        + ". Before it is stopped, you can abort, " + before + ". `abort` alone changes no version."
+                        + " Afterwards it takes " + (step.to().isAtLeast(3, 6, 0) ? "`etcdctl downgrade` or " : "")
+                        + "a restore of this plan's snapshot.")
+                .orElse("The way back ends when the last member starts with " + line + ". Until then you can " + before
+                        + ".");
+    }
+
+    /// The row about the v2 API is an obstacle where it applies, and says nothing elsewhere.
+    private static List<String> traps(VersionStep step) {
+        var line = VersionStep.line(step.to());
+        var traps = new ArrayList<String>();
+        VersionEffect.of(step.from(), VersionEffect.Moment.UPGRADING).stream()
+                .filter(row -> row != VersionEffect.V2_WRITES_STOP_START)
+                .forEach(row -> traps.add("WARNING: " + row.words(step.from()) + "."));
+        switch (line) {
+            case "3.5" -> traps.add("etcd 3.5 logs in JSON. Alerts that match its old log lines stop working.");
+            case "3.6" ->
+                traps.add("WARNING: etcd 3.6 has no v2 API. Clients that use it fail, such as Patroni with `etcd:` in"
+                        + " place of `etcd3:`.");
+            default -> {}
+        }
+        if (DroppedFlags.by(step.to().major(), step.to().minor()).isEmpty()) {
+            traps.add("WARNING: I do not know what changes with etcd " + line + ". Read its upgrade guide first.");
+        }
+        return traps;
+    }
+
+    /// etcd starts with such a setting, and no longer does what it says.
+    private static Optional<String> ignored(Restart restart) {
+        var unit = restart.place().unit();
+        return restart.step().flatMap(step -> {
+            var names = Stream.concat(
+                            EtcdCommand.of(unit).stream().flatMap(command -> command.variables().keySet().stream()),
+                            unit.configFile().stream().flatMap(file -> file.settings().keySet().stream()))
+                    .filter(name -> name.matches("[a-z0-9-]+")
+                            && DroppedFlags.of(name, step.to()).isPresent())
+                    .toList();
+            return names.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("WARNING: etcd " + step.to() + " ignores these settings on "
+                            + restart.place().address() + ": " + String.join(", ", names) + ".");
+        });
+    }
+
+    private static boolean wantsLogins(Version version) {
+        return version.isAtLeast(3, 7, 0)
+                || STRICTER_LOGINS.stream()
+                        .anyMatch(first -> first.sameMinor(version) && version.compareTo(first) >= 0);
+    }
+}

@@ -1,0 +1,275 @@
+package dev.quorate.runbooks.care;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Step;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `restart members` on a whole bot with a simulated cluster, which 10.0.1.2 leads.
+class RestartMembersTest {
+    private static final String ONE = "StopMember UnmaskAndReload Start";
+    private static final String ALL = ONE + " " + ONE + " MoveLeader " + ONE;
+
+    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 0), "3.5.16");
+    private final int before = begin(bot);
+
+    /// Returns how many acts that took.
+    private static int begin(RehearsalBot bot) {
+        bot.interceptor.showLogs();
+        bot.leads(2);
+        return bot.cluster.acts().size();
+    }
+
+    @AfterEach
+    void close() {
+        bot.close();
+    }
+
+    private String kinds() {
+        return Arrays.stream(bot.kinds().split(" ")).skip(before).collect(Collectors.joining(" "));
+    }
+
+    private List<String> stopped() {
+        return bot.cluster.acts().stream()
+                .filter(act -> act.startsWith("StopMember "))
+                .map(act -> act.substring("StopMember ".length()))
+                .toList();
+    }
+
+    private String runs(String ask, RunState end) throws InterruptedException {
+        var told = bot.told();
+        bot.runs(ask);
+        return ends(told, end);
+    }
+
+    private String orders(String order, RunState end) throws InterruptedException {
+        var told = bot.told();
+        bot.says("alice", order);
+        return ends(told, end);
+    }
+
+    private String ends(int told, RunState end) throws InterruptedException {
+        var outcome = bot.outcomeAfter(told);
+        assertThat(((Notice.RunChanged) outcome).state()).as(outcome.text()).isEqualTo(end);
+        return outcome.text();
+    }
+
+    private void install(String version, int... hosts) {
+        Arrays.stream(hosts)
+                .forEach(
+                        host -> bot.cluster.install(host, Version.parse(version).orElseThrow()));
+    }
+
+    private Plan plan(String ask) throws InterruptedException {
+        return ((Notice.PlanPreviewed) bot.reply("alice", "preview " + ask))
+                .card()
+                .request()
+                .plan();
+    }
+
+    @Test
+    void one_member_at_a_time_the_leader_last_and_the_lead_moves_once_to_one_that_is_done()
+            throws InterruptedException {
+        runs("restart members", RunState.DONE);
+
+        assertThat(kinds()).isEqualTo(ALL);
+        assertThat(stopped()).containsExactly("10.0.1.1", "10.0.1.3", "10.0.1.2");
+        assertThat(bot.leading()).isEqualTo(1);
+        assertThat(bot.cluster.leastTolerance()).isZero();
+    }
+
+    @Test
+    void a_follower_that_was_elected_meanwhile_hands_over_first() throws InterruptedException {
+        bot.interceptor.before("Start", () -> bot.leads(3));
+
+        runs("restart members", RunState.DONE);
+
+        assertThat(kinds()).endsWith("Start MoveLeader " + ONE + " " + ONE);
+    }
+
+    @Test
+    void a_member_that_does_not_come_back_is_the_last_one_stopped() throws InterruptedException {
+        bot.interceptor.before("Start", () -> bot.cluster.breakEtcd(1));
+
+        assertThat(runs("restart members", RunState.NEEDS_PERSON)).contains("10.0.1.1 does not answer");
+        assertThat(stopped()).containsExactly("10.0.1.1");
+
+        bot.cluster.repairEtcd(1);
+        orders("retry", RunState.DONE);
+    }
+
+    @Test
+    void a_member_that_dies_seconds_after_its_start_has_not_caught_up() throws InterruptedException {
+        bot.interceptor.before("Start", () -> bot.interceptor.afterLooks(30, () -> bot.cluster.kill(1)));
+
+        assertThat(runs("restart members", RunState.NEEDS_PERSON)).contains("10.0.1.1 has not caught up");
+        assertThat(stopped()).containsExactly("10.0.1.1");
+    }
+
+    @Test
+    void another_member_killed_in_the_middle_halts_the_run_and_the_stopped_one_comes_back()
+            throws InterruptedException {
+        bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.kill(3));
+
+        runs("restart members", RunState.NEEDS_PERSON);
+        orders("abort", RunState.FAILED);
+
+        assertThat(stopped()).containsExactly("10.0.1.1");
+        assertThat(bot.answer("alice", "health")).contains("2 of 3 members are up");
+    }
+
+    @Test
+    void five_members_do_not_go_on_when_one_that_is_done_has_died() throws InterruptedException {
+        try (var five = new RehearsalBot(5)) {
+            five.leads(5);
+            five.interceptor.beforeAct(6, () -> five.cluster.kill(1));
+            five.runs("restart members");
+
+            assertThat(five.outcome().text()).contains("10.0.1.1 is down");
+            assertThat(five.cluster.acts()).doesNotContain("StopMember 10.0.1.3");
+        }
+    }
+
+    @Test
+    void a_disk_that_fills_in_the_middle_keeps_its_member_running() throws InterruptedException {
+        bot.interceptor.before("Start", () -> bot.cluster.leaveFree(3, 0));
+
+        assertThat(runs("restart members", RunState.NEEDS_PERSON)).contains("I did not stop 10.0.1.3.", "almost full");
+        assertThat(stopped()).containsExactly("10.0.1.1");
+
+        bot.cluster.leaveFree(3, 1L << 30);
+        orders("retry", RunState.DONE);
+    }
+
+    @Test
+    void a_program_that_goes_in_the_middle_keeps_its_member_running() throws InterruptedException {
+        var program = new Probe.Program(new Address("10.0.1.3"), "etcd2.service", "/usr/bin/etcd");
+        bot.interceptor.before(
+                "Start", () -> bot.interceptor.answers.put(program, new Probe.Result.Unmet("it is gone")));
+
+        assertThat(runs("restart members", RunState.NEEDS_PERSON))
+                .contains("etcd on 10.0.1.3 would not come back from a restart: it is gone.");
+        assertThat(stopped()).containsExactly("10.0.1.1");
+    }
+
+    @Test
+    void a_version_that_is_installed_after_the_approval_is_not_started() throws InterruptedException {
+        bot.interceptor.before("Start", () -> install("3.6.17", 3));
+
+        assertThat(runs("restart members", RunState.NEEDS_PERSON))
+                .contains("the plan is for etcd 3.5.16, and 10.0.1.3 now has 3.6.17");
+        assertThat(stopped()).containsExactly("10.0.1.1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 7, 8, 10})
+    void a_bot_that_is_killed_at_an_act_finishes_after_its_return_and_repeats_nothing(int act)
+            throws InterruptedException {
+        var reached = new CountDownLatch(1);
+        bot.interceptor.beforeAct(act, () -> {
+            reached.countDown();
+            var _ = new CountDownLatch(1).await(20, TimeUnit.SECONDS);
+        });
+        bot.runs("restart members");
+        assertThat(reached.await(20, TimeUnit.SECONDS)).isTrue();
+
+        bot.dieAndReturn();
+
+        bot.awaits(RunState.DONE);
+        assertThat(kinds()).isEqualTo(ALL);
+    }
+
+    @Test
+    void a_newer_minor_version_makes_the_plan_the_upgrade() throws InterruptedException {
+        install("3.6.17", 1, 2, 3);
+
+        var plan = plan("restart members");
+        runs("restart members", RunState.DONE);
+
+        assertThat(plan.title()).isEqualTo("restart the members of prod-eu and upgrade to etcd 3.6.17");
+        assertThat(plan.step(1).action()).isInstanceOf(Action.SaveSnapshot.class);
+        assertThat(plan.steps())
+                .filteredOn(Step::pointOfNoReturn)
+                .extracting(Step::title)
+                .containsExactly("Start etcd2.service on 10.0.1.2");
+        assertThat(String.join("\n", plan.remarks()))
+                .contains("The way back ends with the restart of 10.0.1.2.", "no v2 API", "may keep removed members");
+        assertThat(bot.answer("alice", "version")).contains("3.6.17").doesNotContain("3.5.16");
+    }
+
+    @Test
+    void an_upgrade_that_is_half_done_can_go_back_or_go_on() throws InterruptedException {
+        install("3.6.17", 1, 3);
+        runs("restart member 10.0.1.1", RunState.DONE);
+        runs("restart member 10.0.1.3", RunState.DONE);
+
+        install("3.5.16", 1);
+        assertThat(plan("restart member 10.0.1.1").remarks())
+                .anyMatch(words -> words.contains("goes back from 3.6.17"));
+        install("3.6.17", 2);
+        assertThat(plan("restart member 10.0.1.2").risk()).isEqualTo(Risk.DESTRUCTIVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        3.4.37 | would not come back from a restart: etcd 3.4.37 is installed, and the cluster runs 3.5
+        3.7.4  | one minor version at a time
+        3.6.17 | 10.0.1.1 has 3.5.16, 10.0.1.2 has 3.5.16, 10.0.1.3 has 3.6.17
+        """)
+    void a_version_that_does_not_fit_is_refused(String version, String words) throws InterruptedException {
+        install(version, 3);
+
+        assertThat(bot.refusal("alice", "restart members")).contains(words);
+    }
+
+    @Test
+    void a_database_that_3_6_would_misread_is_refused() throws InterruptedException {
+        bot.cluster.wipe(3);
+        runs("replace member 10.0.1.3", RunState.DONE);
+        install("3.6.17", 1, 2, 3);
+
+        assertThat(bot.refusal("alice", "restart members")).contains("still lists 10.0.1.3 as a learner");
+    }
+
+    @Test
+    void one_member_is_asked_too_and_diagnose_says_the_same() throws InterruptedException {
+        install("3.4.37", 3);
+        var words = "etcd on 10.0.1.3 would not come back from a restart";
+
+        assertThat(bot.refusal("alice", "restart member 10.0.1.3")).contains(words);
+        assertThat(bot.answer("alice", "diagnose")).contains(words);
+    }
+
+    @Test
+    void a_member_that_is_down_comes_first() throws InterruptedException {
+        bot.cluster.kill(3);
+
+        assertThat(bot.refusal("alice", "restart members")).contains("10.0.1.3 is down", "`diagnose 10.0.1.3`");
+    }
+
+    @Test
+    void two_members_cannot_spare_one() throws InterruptedException {
+        try (var two = new RehearsalBot(2)) {
+            assertThat(two.refusal("alice", "restart members")).contains("That would cause an outage");
+        }
+    }
+}
