@@ -289,8 +289,7 @@ public final class Guard {
     }
 
     /// Refuses changes of members during an upgrade, except removing a member that gives no vote. Finishing the upgrade
-    /// with a
-    /// dead voter would mean restarting healthy ones with no failure tolerance.
+    /// with a dead voter would mean restarting healthy ones with no failure tolerance.
     private static Optional<Objection> versions(Change.Guarded change, ClusterHealth.Clear now) {
         var versions = now.versions();
         var mixed = versions.stream().anyMatch(version -> !version.sameMinor(versions.getFirst()));

@@ -190,7 +190,7 @@ final class CertificateDates implements Detector {
                                                 + mine.certificate().path()
                                                 + ends(until, seen))
                                 .curedBy(BotCertificates.renewal(mine, seen))));
-        var authority = Expiry.authorityOfTheBot(seen)
+        var authority = CertificateEnd.authorityOfTheBot(seen)
                 .filter(ca -> isDue(ca.notAfter(), seen))
                 .map(ca -> EXPIRING.at(
                                 new Subject.Bot(), "The authority in my file " + ca.name() + ends(ca.notAfter(), seen))

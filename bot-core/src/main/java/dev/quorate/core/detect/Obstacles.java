@@ -56,8 +56,8 @@ public final class Obstacles {
         var certificates = Stream.of(new CertificateDates(), new CertificateFit())
                 .flatMap(detector -> detector.in(seen).stream())
                 .filter(finding -> finding.subject() instanceof Subject.Bot
-                        ? Expiry.in(seen).stream()
-                                .anyMatch(one -> one.what() == Expiry.What.BOT && one.daysLeft(seen.at()) < 0)
+                        ? CertificateEnd.in(seen).stream()
+                                .anyMatch(one -> one.what() == CertificateEnd.What.BOT && one.daysLeft(seen.at()) < 0)
                         : finding.matters() && serving.stream().anyMatch(finding::isOn));
         return Stream.concat(own, certificates).findFirst().or(() -> StaleCertificates.against(host, seen));
     }

@@ -8,8 +8,8 @@ import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.HostCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.RecoveryCheck;
-import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.RestartCheck;
+import dev.quorate.core.plan.SpaceCheck;
 import dev.quorate.core.plan.Step;
 import java.util.Optional;
 /// A step in two or three words, and the part that it plays in its plan. Both follow from the action and its proof, so

@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.detect.Expiry;
-import dev.quorate.core.detect.Expiry.What;
+import dev.quorate.core.detect.CertificateEnd;
+import dev.quorate.core.detect.CertificateEnd.What;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
@@ -47,16 +47,17 @@ record CertificateList() implements Question {
 
     @Override
     public Report answer(Optional<Target> member, ClusterState seen) {
-        var all = Expiry.in(seen);
+        var all = CertificateEnd.in(seen);
         var unread = unread(seen, all);
         var rows = new ArrayList<>(List.of(Row.headline(headline(seen, all, unread))));
         var width =
                 all.stream().mapToInt(one -> one.where().word().length()).max().orElse(0);
         all.stream()
-                .sorted(Comparator.comparing((Expiry one) -> one.where().word()).thenComparing(Expiry::what))
+                .sorted(Comparator.comparing((CertificateEnd one) -> one.where().word())
+                        .thenComparing(CertificateEnd::what))
                 .forEach(one -> rows.add(row(one, width, seen.at())));
         unread.forEach(words -> rows.add(Row.text(words)));
-        var due = Findings.in(seen).stream().filter(Expiry::isAbout).toList();
+        var due = Findings.in(seen).stream().filter(CertificateEnd::isAbout).toList();
         due.stream().findFirst().ifPresent(first -> {
             rows.add(Row.GAP);
             rows.addAll(FindingText.whole(first));
@@ -64,7 +65,7 @@ record CertificateList() implements Question {
         return Report.of(rows).about(due).offering(unread.isEmpty() ? List.of() : List.of("diagnose"));
     }
 
-    private static String headline(ClusterState seen, List<Expiry> all, List<String> unread) {
+    private static String headline(ClusterState seen, List<CertificateEnd> all, List<String> unread) {
         if (all.isEmpty()) {
             return unread.isEmpty()
                     ? seen.name() + " uses no TLS."
@@ -79,7 +80,7 @@ record CertificateList() implements Question {
                 + left(all.getFirst(), seen.at()) + ".";
     }
 
-    private static Row row(Expiry one, int width, Instant now) {
+    private static Row row(CertificateEnd one, int width, Instant now) {
         return Row.columns(String.format(
                 Locale.ROOT,
                 "%-" + width + "s  %-11s  %9s  %s  %s",
@@ -90,7 +91,7 @@ record CertificateList() implements Question {
                 one.name()));
     }
 
-    private static String left(Expiry one, Instant now) {
+    private static String left(CertificateEnd one, Instant now) {
         var days = one.daysLeft(now);
         if (days < 0) {
             return "EXPIRED";
@@ -99,7 +100,7 @@ record CertificateList() implements Question {
     }
 
     /// A port that is left out must not pass for one that is in order.
-    private static List<String> unread(ClusterState seen, List<Expiry> all) {
+    private static List<String> unread(ClusterState seen, List<CertificateEnd> all) {
         var members = seen.health() instanceof ClusterHealth.Clear clear ? clear.members() : seen.lastMemberList();
         var words = new LinkedHashSet<String>();
         for (var view : seen.endpoints()) {
@@ -127,7 +128,7 @@ record CertificateList() implements Question {
         return List.copyOf(words);
     }
 
-    private static boolean lacks(List<Expiry> all, Address host, What what) {
+    private static boolean lacks(List<CertificateEnd> all, Address host, What what) {
         return all.stream().noneMatch(one -> one.what() == what && one.where().equals(new Subject.Host(host)));
     }
 }

@@ -3,7 +3,7 @@ package dev.quorate.core.question;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.detect.Expiry;
+import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Finding;
@@ -89,7 +89,7 @@ public record Diagnose() implements Question {
                 .filter(finding -> finding.matters()
                         ? before.stream().filter(Finding::matters).noneMatch(finding::isLike)
                         // Without a login, only the second sample has the peer port.
-                        : Expiry.isAbout(finding) && before.stream().noneMatch(finding::isLike))
+                        : CertificateEnd.isAbout(finding) && before.stream().noneMatch(finding::isLike))
                 .toList();
         if (fresh.isEmpty()) {
             return Optional.of(Report.of(List.of(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// - `where`: a member's host, or the bot
 /// - `name`: its file, or its subject where only a port has shown it. Within one look, `what`, `where` and `name` are
 ///   unique together.
-public record Expiry(What what, Subject where, String name, Instant notAfter) {
+public record CertificateEnd(What what, Subject where, String name, Instant notAfter) {
     public enum What {
         CLIENT_PORT("client port"),
         PEER_PORT("peer port"),
@@ -42,10 +42,10 @@ public record Expiry(What what, Subject where, String name, Instant notAfter) {
 
     /// Returns every certificate in this look, the one that ends first at the front. A look with `Detail.CERTIFICATES`
     /// has all of them. One with `Detail.VITALS` lacks the peer ports of hosts without a login.
-    public static List<Expiry> in(ClusterState seen) {
-        var byName = new LinkedHashMap<List<Object>, Expiry>();
-        Stream.concat(Patient.all(seen).stream().flatMap(Expiry::of), ofTheBot(seen))
-                .sorted(Comparator.comparing(Expiry::notAfter))
+    public static List<CertificateEnd> in(ClusterState seen) {
+        var byName = new LinkedHashMap<List<Object>, CertificateEnd>();
+        Stream.concat(Patient.all(seen).stream().flatMap(CertificateEnd::of), ofTheBot(seen))
+                .sorted(Comparator.comparing(CertificateEnd::notAfter))
                 .forEach(one -> byName.putIfAbsent(List.of(one.what, one.where, one.name), one));
         return List.copyOf(byName.values());
     }
@@ -62,7 +62,7 @@ public record Expiry(What what, Subject where, String name, Instant notAfter) {
                 .contains(finding.code());
     }
 
-    private static Stream<Expiry> of(Patient member) {
+    private static Stream<CertificateEnd> of(Patient member) {
         var where = new Subject.Host(member.host());
         var used = UsedCertificate.of(member);
         // A container may go on showing a certificate whose file was replaced.
@@ -73,15 +73,17 @@ public record Expiry(What what, Subject where, String name, Instant notAfter) {
                         .isPresent());
         return Stream.concat(
                 Stream.concat(used.values().stream(), stale.stream())
-                        .map(one -> new Expiry(
+                        .map(one -> new CertificateEnd(
                                 what(one.role()),
                                 where,
                                 one.isFile()
                                         ? one.name()
-                                        : one.chain().map(Expiry::subject).orElse(""),
+                                        : one.chain()
+                                                .map(CertificateEnd::subject)
+                                                .orElse(""),
                                 one.facts().until())),
                 UsedCertificate.links(used.values()).stream()
-                        .map(link -> new Expiry(What.AUTHORITY, where, subject(link), link.until())));
+                        .map(link -> new CertificateEnd(What.AUTHORITY, where, subject(link), link.until())));
     }
 
     private static What what(Role role) {
@@ -97,16 +99,16 @@ public record Expiry(What what, Subject where, String name, Instant notAfter) {
         return Figures.foreign(certificate.subject());
     }
 
-    private static Stream<Expiry> ofTheBot(ClusterState seen) {
+    private static Stream<CertificateEnd> ofTheBot(ClusterState seen) {
         var own = BotCertificates.credentials(seen);
         var identity = own.identity()
                 .map(Credentials.Identity::certificate)
                 .flatMap(file -> file.content()
-                        .map(chain -> new Expiry(What.BOT, new Subject.Bot(), file.path(), chain.until())));
+                        .map(chain -> new CertificateEnd(What.BOT, new Subject.Bot(), file.path(), chain.until())));
         return Stream.concat(identity.stream(), authorityOfTheBot(seen).stream());
     }
 
-    static Optional<Expiry> authorityOfTheBot(ClusterState seen) {
+    static Optional<CertificateEnd> authorityOfTheBot(ClusterState seen) {
         var shown = Patient.all(seen).stream()
                 .flatMap(member -> UsedCertificate.shown(member.vitals().clientPort(), Role.SERVER).stream())
                 .flatMap(used -> used.chain().stream())
@@ -114,7 +116,7 @@ public record Expiry(What what, Subject where, String name, Instant notAfter) {
         return BotCertificates.credentials(seen)
                 .authority()
                 .flatMap(file -> file.content()
-                        .map(bundle -> new Expiry(
+                        .map(bundle -> new CertificateEnd(
                                 What.AUTHORITY,
                                 new Subject.Bot(),
                                 file.path(),

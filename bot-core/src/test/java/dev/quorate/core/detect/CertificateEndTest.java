@@ -14,15 +14,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The list of certificates, and the question that shows it.
-final class ExpiryTest {
+final class CertificateEndTest {
     @Test
     void each_port_each_authority_and_the_bot_are_listed_and_the_first_to_end_leads() {
-        var all = Expiry.in(Ward.secured().file(2, Role.PEER, "expiring").seen());
+        var all =
+                CertificateEnd.in(Ward.secured().file(2, Role.PEER, "expiring").seen());
 
-        assertThat(all).hasSize(3 * 4 + 2).isSortedAccordingTo(Comparator.comparing(Expiry::notAfter));
+        assertThat(all).hasSize(3 * 4 + 2).isSortedAccordingTo(Comparator.comparing(CertificateEnd::notAfter));
         assertThat(all.getFirst())
-                .isEqualTo(new Expiry(
-                        Expiry.What.PEER_PORT,
+                .isEqualTo(new CertificateEnd(
+                        CertificateEnd.What.PEER_PORT,
                         new Subject.Host(Scene.address(2)),
                         Ward.KUBEADM + "peer.crt",
                         Ward.chain("expiring").until()));
@@ -53,10 +54,11 @@ final class ExpiryTest {
 
     @Test
     void an_intermediate_is_an_authority_too() {
-        assertThat(Expiry.in(Ward.secured().file(2, Role.PEER, "indirect").seen()))
-                .filteredOn(
-                        one -> one.what() == Expiry.What.AUTHORITY && one.name().startsWith("CN="))
-                .extracting(Expiry::notAfter)
+        assertThat(CertificateEnd.in(
+                        Ward.secured().file(2, Role.PEER, "indirect").seen()))
+                .filteredOn(one -> one.what() == CertificateEnd.What.AUTHORITY
+                        && one.name().startsWith("CN="))
+                .extracting(CertificateEnd::notAfter)
                 .containsExactly(Ward.chain("indirect").each().get(1).until());
     }
 
