@@ -2,8 +2,8 @@ package dev.quorate.core.cluster;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// - `program`: as the unit or the container names it
 /// - `words`: all that follows the program
 /// - `variables`: those that stand for a flag, by its name; none if a configuration file overrules them
-public record EtcdCommand(String program, List<String> words, SortedMap<String, String> variables) {
+public record EtcdCommand(String program, List<String> words, NavigableMap<String, String> variables) {
     private static final String VARIABLE = "ETCD_";
     private static final Pattern PROGRAM = Pattern.compile("(?:[\\w./-]*/)?etcd2?");
     private static final Pattern SYNTAX = Pattern.compile("[$`;|&<>\\\\]");
