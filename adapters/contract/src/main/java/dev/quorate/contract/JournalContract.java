@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -230,6 +231,9 @@ public abstract class JournalContract {
 
         private final SplittableRandom random;
 
+        /// The kinds of a sealed type take turns. Chance would leave one out whenever a new kind shifts the draws.
+        private final Map<Class<?>, Integer> turns = new HashMap<>();
+
         /// Generators for values without components, and for records that do not accept arbitrary components.
         private final Map<Class<?>, Supplier<Object>> leaves;
 
@@ -338,7 +342,8 @@ public abstract class JournalContract {
                 return leaf.get();
             }
             if (shape.isSealed()) {
-                return value(oneOf(shape.getPermittedSubclasses()));
+                var kinds = shape.getPermittedSubclasses();
+                return value(kinds[turns.merge(shape, 1, Integer::sum) % kinds.length]);
             }
             return shape.isEnum() ? oneOf(shape.getEnumConstants()) : made(shape);
         }
