@@ -40,6 +40,7 @@ final class BuiltIn {
                     "whether an upgrade of etcd will work, or what to do first",
                     new Command.Questions(Kind.UPGRADE)),
             Command.of("clusters", "the clusters of this room", new Command.Questions(Kind.CLUSTERS)),
+            Command.of("page", "a link to the web page, which only you see", new Command.Questions(Kind.PAGE)),
             Command.of("approvers", "who can approve plans", new Command.Questions(Kind.APPROVERS)),
             Command.of("whoami", "your name and groups in my configuration", new Command.Questions(Kind.WHOAMI)),
             Command.of("help COMMAND:COMMAND?", "this list, or one command", new Command.Questions(Kind.HELP)));

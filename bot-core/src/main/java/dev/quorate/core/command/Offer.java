@@ -123,7 +123,7 @@ public final class Offer {
     private static boolean isAboutClusters(ParsedCommand.Kind kind) {
         return switch (kind) {
             case STATUS, BRIEF, HISTORY, UPGRADE -> true;
-            case HELP, APPROVERS, WHOAMI, CLUSTERS -> false;
+            case HELP, APPROVERS, WHOAMI, CLUSTERS, PAGE -> false;
         };
     }
 }

@@ -25,7 +25,8 @@ public sealed interface ParsedCommand {
         APPROVERS,
         WHOAMI,
         CLUSTERS,
-        UPGRADE
+        UPGRADE,
+        PAGE
     }
 
     /// A question that is answered from a look at the cluster.

@@ -16,6 +16,17 @@ public interface ChatClient<M> {
     /// Shows a message to one person only. Chats do not store it, so the person may never see it.
     Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, M message);
 
+    /// Like `ephemeral`, for a secret: it never falls back to a public message.
+    default Result<Privately> confide(String channel, String user, Optional<String> thread, M message) {
+        return new Result.Refused<>("no private messages", "Use another chat.", Result.Reach.MESSAGE);
+    }
+
+    /// Where a secret was shown.
+    enum Privately {
+        IN_THE_CHANNEL,
+        IN_A_DIRECT_MESSAGE
+    }
+
     /// Uploads a file as a message of its own and returns the file's id.
     Result<String> upload(Upload file, Body body);
 

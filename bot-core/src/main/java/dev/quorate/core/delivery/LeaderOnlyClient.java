@@ -31,6 +31,11 @@ record LeaderOnlyClient<M>(ChatClient<M> chat, BooleanSupplier isOurs) implement
     }
 
     @Override
+    public Result<Privately> confide(String channel, String user, Optional<String> thread, M message) {
+        return fenced(() -> chat.confide(channel, user, thread, message));
+    }
+
+    @Override
     public Result<String> upload(Upload file, Body body) {
         return fenced(() -> chat.upload(file, body));
     }

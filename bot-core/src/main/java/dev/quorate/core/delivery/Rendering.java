@@ -3,6 +3,7 @@ package dev.quorate.core.delivery;
 import dev.quorate.core.layout.Document;
 import dev.quorate.core.layout.HostJournal;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import java.time.Instant;
@@ -54,6 +55,11 @@ public interface Rendering<M> {
 
     /// A sentence of our own.
     M words(String text);
+
+    /// A sentence of our own, and a link of our own.
+    default M words(String text, Sheet.Link link) {
+        return words(text + " " + link.url());
+    }
 
     /// The same for a sentence with times in it, which a chat may show in the reader's own zone.
     default M words(Line line) {

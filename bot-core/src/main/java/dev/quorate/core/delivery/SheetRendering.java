@@ -107,4 +107,9 @@ public abstract class SheetRendering<M> implements Rendering<M> {
     public M words(Line line) {
         return calling(line, List.of());
     }
+
+    @Override
+    public M words(String text, Sheet.Link link) {
+        return sheet(_ -> Sheet.of(List.of(Line.of(text))).linking(link), false).message();
+    }
 }

@@ -38,6 +38,7 @@ final class Answers {
     private final Policy policy;
     private final Clock clock;
     private final Watch watch;
+    private final PageLinks page;
 
     Answers(
             Grammar grammar,
@@ -47,8 +48,10 @@ final class Answers {
             People people,
             Policy policy,
             Clock clock,
-            Watch watch) {
+            Watch watch,
+            PageLinks page) {
         this.watch = watch;
+        this.page = page;
         this.grammar = grammar;
         this.rooms = rooms;
         this.ledger = ledger;
@@ -75,6 +78,7 @@ final class Answers {
                                 people.whois(incoming.account()).isPresent()
                                         ? Optional.of(people.all())
                                         : Optional.empty()));
+            case PAGE -> page.answer(incoming);
             case UPGRADE -> upgrade(incoming, question);
         }
     }

@@ -15,6 +15,7 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.MessageHandler;
@@ -61,6 +62,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final Deliveries deliveries;
     private final Recovery recovery;
     private final Watch watch;
+    private final PageLinks page;
     private final Clock clock;
     private final AtomicBoolean goingDown = new AtomicBoolean();
     /// True while the messages left over from before the start are being answered in order.
@@ -108,12 +110,13 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 quiets);
         var checkups =
                 new Checkups(seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))), clock);
+        page = new PageLinks(rooms, people, approverCheck, notifier);
         dispatch = new Dispatch(
                 new Guide(grammar, rooms, ledger, notifier),
                 notifier,
                 new MessageFilter(rooms, parts.people()),
                 approverCheck,
-                new Answers(grammar, rooms, ledger, notifier, parts.people(), parts.policy(), clock, watch),
+                new Answers(grammar, rooms, ledger, notifier, parts.people(), parts.policy(), clock, watch, page),
                 new Inquiries(parts, rooms, notifier, checkups),
                 asks,
                 new Rechecks(rooms, ledger, notifier, clock),
@@ -135,6 +138,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Sets the chats to answer through. Call it before `recover`, which posts messages.
     public void connect(List<ChatPort> chats) {
         notifier.connect(chats);
+    }
+
+    /// Lets `page` give out links. Without this call it says that the page is off.
+    public void connect(Entrance entrance) {
+        page.leadTo(entrance);
     }
 
     /// Reads the journal, reports the state of open runs in their rooms, handles any `stop` sent in the meantime, and

@@ -43,6 +43,10 @@ final class Notifier {
         return chats.values().stream().filter(chat -> chat.knows(accounts)).findFirst();
     }
 
+    Optional<ChatPort> chatAt(Place place) {
+        return Optional.ofNullable(chats.get(place.chat()));
+    }
+
     /// Checks whether users of other bots share this place and wait for the answer.
     boolean isShared(Place place) {
         return chats.get(place.chat()) instanceof ChatPort.Shared;

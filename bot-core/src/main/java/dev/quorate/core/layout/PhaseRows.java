@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 /// The steps of a card: a row for each phase, in which each step has its number and its label.
 
-record PhaseRows(Card card) {
-    private enum Status {
+public record PhaseRows(Card card) {
+    public enum Status {
         PENDING(""),
         DONE("done"),
         NOW("now"),
@@ -26,6 +26,10 @@ record PhaseRows(Card card) {
 
         Status(String words) {
             this.words = words;
+        }
+
+        public String words() {
+            return words;
         }
     }
 
@@ -64,12 +68,7 @@ record PhaseRows(Card card) {
         for (var number = phase.first(); number <= phase.last(); number++) {
             var label = StepLabel.of(plan, number);
             var entry = new Entry(
-                    number,
-                    number,
-                    label.words(),
-                    label.host().stream().toList(),
-                    Stakes.isFinal(plan.step(number)),
-                    status(number));
+                    number, number, label.words(), label.host().stream().toList(), isFinal(number), status(number));
             entries.add(
                     !entries.isEmpty() && entries.getLast().isLike(entry)
                             ? entries.removeLast().and(entry)
@@ -104,7 +103,12 @@ record PhaseRows(Card card) {
         return hosts.size() == 1 && plan.title().contains(hosts.getFirst().value());
     }
 
-    private Status status(int number) {
+    /// Whether there is no way back from this step.
+    public boolean isFinal(int number) {
+        return Stakes.isFinal(card.request().plan().step(number));
+    }
+
+    public Status status(int number) {
         if (card.state() == RunState.WAITING) {
             return Status.PENDING;
         }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// - `isHostOutput`: the columns are host output. They never appear where only text is shown, such as a
 ///   notification: without their frame they could be mistaken for the bot's own text.
 /// - `calls`: accounts to mention; `buttons`: each says a command
-/// - `link`: leads to another message of ours
+/// - `link`: leads to another message of ours, or to our web page
 public record Sheet(
         List<Line> lines,
         List<Line> columns,
@@ -46,7 +46,7 @@ public record Sheet(
                 link);
     }
 
-    Sheet linking(Link to) {
+    public Sheet linking(Link to) {
         return new Sheet(lines, columns, isHostOutput, file, calls, buttons, Optional.of(to));
     }
 

@@ -6,18 +6,18 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /// One bar of the picture: what was so, from left to right.
-record Lane(String name, List<Stretch> stretches) {
+public record Lane(String name, List<Stretch> stretches) {
     /// A stretch that lasted a moment is still so wide that it can be seen.
     private static final int NARROWEST = 14;
 
     /// `labels` are tried in order until one fits.
-    record Stretch(int from, int to, Paint paint, List<String> labels) {
-        Stretch {
+    public record Stretch(int from, int to, Paint paint, List<String> labels) {
+        public Stretch {
             labels = List.copyOf(labels);
         }
     }
 
-    Lane {
+    public Lane {
         stretches = List.copyOf(stretches);
     }
 

@@ -1,7 +1,7 @@
 package dev.quorate.core.picture;
 
 /// How a stretch of a lane is painted. Those of one lane differ in brightness or pattern, not only in color.
-enum Paint {
+public enum Paint {
     GOOD(0xb9ebc8, 0x0b4a22),
     WARNING(0xf2a93b, 0x3d2500),
     BAD(0xb3202c, Canvas.WHITE),

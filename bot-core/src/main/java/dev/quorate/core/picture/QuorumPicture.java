@@ -55,6 +55,12 @@ public final class QuorumPicture {
                 "quorum-" + story.progress().run() + ".png");
     }
 
+    public static Sketch sketch(List<Entry> entries) {
+        var picture = new QuorumPicture(Timeline.of(entries));
+        return new Sketch(
+                picture.lanes(), picture.axis.ticks(), MARGIN, WIDTH - MARGIN + GAP, AltText.of(picture.story));
+    }
+
     static Canvas drawn(Timeline story) {
         return new QuorumPicture(story).draw();
     }
@@ -63,11 +69,16 @@ public final class QuorumPicture {
         return story.rows().stream().map(story.moments().get(moment)::cell).toList();
     }
 
-    private Canvas draw() {
+    private List<Lane> lanes() {
         var lanes = new ArrayList<>(List.of(phases()));
         story.rows().forEach(place -> lanes.add(member(place)));
         lanes.add(
                 lane("Failures that the cluster can take", (from, to, moment) -> tolerance(from, to, moment.quorum())));
+        return lanes;
+    }
+
+    private Canvas draw() {
+        var lanes = lanes();
         var legend = story.columns().stream()
                 .flatMap(column -> column.cells().stream())
                 .distinct()

@@ -11,8 +11,6 @@ record TimeAxis(Instant from, Duration length, int left, int right) {
     private static final List<Long> STEPS_IN_SECONDS =
             List.of(1L, 2L, 5L, 10L, 20L, 30L, 60L, 120L, 300L, 600L, 1_200L, 1_800L, 3_600L, 7_200L, 21_600L, 43_200L);
 
-    record Tick(int x, String label) {}
-
     /// A run of less than a second, or one whose clock was set back, gets an axis of one second.
     static TimeAxis of(Instant from, Instant to, int left, int right) {
         var length = Duration.between(from, to);
@@ -25,14 +23,14 @@ record TimeAxis(Instant from, Duration length, int left, int right) {
                         Duration.between(from, at).toMillis() * (right - left) / length.toMillis(), 0, right - left);
     }
 
-    List<Tick> ticks() {
+    List<Sketch.Tick> ticks() {
         var seconds = length.toSeconds();
         long step = STEPS_IN_SECONDS.stream()
                 .filter(one -> seconds / one <= MOST_TICKS)
                 .findFirst()
                 .orElse(Math.ceilDiv(seconds, 86_400L * MOST_TICKS) * 86_400);
         return LongStream.rangeClosed(0, seconds / step)
-                .mapToObj(tick -> new Tick(x(from.plusSeconds(tick * step)), label(tick * step, step)))
+                .mapToObj(tick -> new Sketch.Tick(x(from.plusSeconds(tick * step)), label(tick * step, step)))
                 .toList();
     }
 

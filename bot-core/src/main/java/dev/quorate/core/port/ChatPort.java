@@ -1,5 +1,6 @@
 package dev.quorate.core.port;
 
+import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.run.Place;
@@ -36,6 +37,13 @@ public interface ChatPort {
     /// Returns what currently keeps the bot from receiving messages in this chat, for people who ask elsewhere.
     default Optional<String> trouble() {
         return Optional.empty();
+    }
+
+    /// Shows a link to whoever spoke at this place and to nobody else, or does not show it. It never goes through the
+    /// outbox. Returns what is left to tell at the place: where the link went, or why it did not. May take seconds.
+    default Optional<Notice> confide(Place place, String words, Sheet.Link link) {
+        return Optional.of(new Notice.Refused(new Refusal(
+                "I sent no link.", "This chat cannot show it to you alone.", "Say `page` in another chat.")));
     }
 
     /// Whether the whole plan can be read in this chat's room for the run. If not, it cannot be approved there.
@@ -91,6 +99,11 @@ public interface ChatPort {
         @Override
         public Optional<String> unread(RunId run) {
             return here.unread(run);
+        }
+
+        @Override
+        public Optional<Notice> confide(Place place, String words, Sheet.Link link) {
+            return here.confide(place, words, link);
         }
 
         @Override

@@ -108,6 +108,7 @@ class GrammarTest {
                         "version",
                         "history",
                         "approvers",
+                        "page",
                         "help");
         assertThat(grammar().help("approve").lines())
                 .containsExactly("approve PLAN  say yes to a plan that somebody else asked for");

@@ -91,7 +91,7 @@ final class QuorumPictureTest {
 
     private static List<String> ticks(Duration length) {
         return TimeAxis.of(AT, AT.plus(length), 0, 600).ticks().stream()
-                .map(TimeAxis.Tick::label)
+                .map(Sketch.Tick::label)
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.delivery.CheckResult;
 import dev.quorate.core.delivery.RemoteChat;
 import dev.quorate.core.engine.Engine;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
@@ -47,9 +48,10 @@ public interface ChatService {
             Store store,
             BiFunction<String, Request, List<String>> approvers,
             Function<Progress, Url> via,
-            Clock clock) {
+            Clock clock,
+            Optional<PageAddress> page) {
         RemoteChat.Needs of(String chat) {
-            return new RemoteChat.Needs(store, request -> approvers.apply(chat, request), via, clock);
+            return new RemoteChat.Needs(store, request -> approvers.apply(chat, request), via, clock, page);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.core.approval.Policy;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.watch.WatchSettings;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,11 @@ public record Configuration(
         WatchSettings watch) {
     public Configuration {
         clusters = List.copyOf(clusters);
+    }
+
+    /// Empty if there is no web page.
+    public Optional<PageAddress> page() {
+        return http.flatMap(HttpSettings::page);
     }
 
     /// Returns every room that the bot posts in, without duplicates: the clusters' and the witnesses'.

@@ -92,7 +92,7 @@ public final class ConfigurationFile {
         var chats = mistakes.read(() -> ChatsSection.read(top.need("chats", CHATS)));
         var clusters = mistakes.read(() -> ClustersSection.read(merged.get(), chats));
         var witnesses = mistakes.read(() -> WitnessSection.read(top.find("witness"), chats));
-        var http = mistakes.read(() -> top.find("http").map(HttpSection::read));
+        var http = mistakes.read(() -> top.find("http").map(at -> HttpSection.read(at, chats, people)));
         var watch = mistakes.read(() -> WatchSection.read(
                 merged.get(),
                 clusters.get(),

@@ -1,26 +1,35 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.http.page.ProxyLogin;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// Reads `http`.
 final class HttpSection {
 
-    private static final List<String> KEYS = List.of("listen", "url");
+    private static final List<String> KEYS = List.of("listen", "url", "proxy");
     private static final Pattern LISTEN = Pattern.compile("(?:(\\[[^]]+]|[^:]*):)?([0-9]{1,5})");
     private static final String EXAMPLE = "9390";
 
     private HttpSection() {}
 
-    static HttpSettings read(YamlField field) {
+    static HttpSettings read(YamlField field, Supplier<Chats> chats, Supplier<ConfiguredPeople> people) {
         var section = field.section(KEYS);
         var url = section.read("url", at -> Optional.of(url(at)), Optional.<URI>empty());
-        return new HttpSettings(listen(section.need("listen", EXAMPLE)), url);
+        var proxy = section.read(
+                "proxy",
+                at -> Optional.of(ProxySection.read(at, new RoomNames(chats), people)),
+                Optional.<ProxyLogin>empty());
+        if (section.find("proxy").isPresent() && section.find("url").isEmpty()) {
+            throw section.lacks("a proxy needs the key url; write url: https://quorate.example.com");
+        }
+        return new HttpSettings(listen(section.need("listen", EXAMPLE)), url, proxy);
     }
 
     /// A port alone means loopback.
@@ -34,7 +43,7 @@ final class HttpSection {
         return new InetSocketAddress(address(field, host.orElse("127.0.0.1")), port);
     }
 
-    private static InetAddress address(YamlField field, String text) {
+    static InetAddress address(YamlField field, String text) {
         try {
             return InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException _) {
@@ -47,6 +56,10 @@ final class HttpSection {
         if (url.getRawPath().length() > 1 || url.getRawQuery() != null || url.getRawFragment() != null) {
             throw field.wrong(
                     "the page needs a host name of its own, without a path; write https://quorate.example.com");
+        }
+        // Discord refuses a whole card for a link to a bare name.
+        if (!url.getHost().contains(".") && !url.getHost().equals("localhost")) {
+            throw field.wrong("chats link only to full host names; write one such as https://quorate.example.com");
         }
         return URI.create(url.getScheme() + "://" + url.getRawAuthority());
     }

@@ -1,6 +1,9 @@
 package dev.quorate.deploy.config;
 
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.http.OwnNames;
+import dev.quorate.http.page.ProxyLogin;
+import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Optional;
@@ -8,7 +11,16 @@ import java.util.Optional;
 /// The section `http`.
 ///
 /// - `url`: where people reach the listener, without a slash at its end
-public record HttpSettings(InetSocketAddress listen, Optional<URI> url) {
+public record HttpSettings(InetSocketAddress listen, Optional<URI> url, Optional<ProxyLogin> proxy) {
+
+    /// Beyond loopback there is no page without `url`: its logins must not cross a network in plain HTTP.
+    public Optional<PageAddress> page() {
+        var own = listen.getAddress() instanceof Inet6Address ? "localhost:" + listen.getPort() : words();
+        return url.map(URI::toString)
+                .or(() -> Optional.of("http://" + own)
+                        .filter(_ -> listen.getAddress().isLoopbackAddress()))
+                .map(PageAddress::new);
+    }
 
     public OwnNames names() {
         return new OwnNames(url.map(URI::getHost).stream().toList());

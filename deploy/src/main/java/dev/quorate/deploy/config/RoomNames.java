@@ -35,7 +35,11 @@ final class RoomNames {
     }
 
     private void check(YamlField field) {
-        var text = field.text("a room such as console:ops");
+        check(field.text("a room such as console:ops"), field);
+    }
+
+    /// Reports a mistake at `field`.
+    void check(String text, YamlField field) {
         var kind = kinds.stream()
                 .filter(known -> text.startsWith(known.chat() + ":"))
                 .findFirst()

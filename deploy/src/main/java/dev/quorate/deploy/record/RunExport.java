@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /// Exports a run's record to be kept or read elsewhere. Every format escapes the text from people and hosts.
 public final class RunExport {
@@ -25,9 +26,16 @@ public final class RunExport {
     private final Progress last;
     private final List<Entry> entries;
     private final List<SealedEvent> sealed;
+    private final UnaryOperator<String> veil;
 
     /// Both lists must hold all events of one run.
     public RunExport(List<Entry> entries, List<SealedEvent> sealed) {
+        this(entries, sealed, UnaryOperator.identity());
+    }
+
+    /// For Markdown and HTML, `sealed` may be empty, and texts pass through `veil`.
+    RunExport(List<Entry> entries, List<SealedEvent> sealed, UnaryOperator<String> veil) {
+        this.veil = veil;
         this.story = RunHistory.of(entries);
         this.entries = List.copyOf(entries);
         this.last = Progress.of(entries);
@@ -97,8 +105,8 @@ public final class RunExport {
         return lines;
     }
 
-    private static String code(String text) {
-        return "`" + Escaped.line(text).replace('`', '\'') + "`";
+    private String code(String text) {
+        return "`" + Escaped.line(veil.apply(text)).replace('`', '\'') + "`";
     }
 
     private String title() {
@@ -118,16 +126,16 @@ public final class RunExport {
                 "<meta http-equiv=\"Content-Security-Policy\""
                         + " content=\"default-src 'none'; img-src data:; style-src 'unsafe-inline'\">",
                 "<style>" + style() + "</style></head><body>",
-                "<h1>" + escaped(title()) + "</h1>",
+                "<h1>" + escaped(veil.apply(title())) + "</h1>",
                 "<p>" + Times.second(story.first().at()) + "</p><dl>"));
         new PostMortem(last)
                 .facts()
-                .forEach(
-                        (name, text) -> lines.add("<dt>" + name + "</dt><dd>" + escaped(Escaped.line(text)) + "</dd>"));
+                .forEach((name, text) ->
+                        lines.add("<dt>" + name + "</dt><dd>" + escaped(Escaped.line(veil.apply(text))) + "</dd>"));
         lines.add("</dl><h2>Phases</h2><table><tr><th>UTC</th><th>Took</th><th>What</th></tr>");
         Phase.of(entries, last.request().plan())
                 .forEach(phase -> lines.add("<tr><td>" + phase.clock() + "</td><td>" + phase.seconds() + "</td><td>"
-                        + escaped(phase.what()) + "</td></tr>"));
+                        + escaped(veil.apply(phase.what())) + "</td></tr>"));
         var picture = QuorumPicture.of(entries);
         lines.add("</table><h2>Quorum</h2><figure><img alt=\"" + escaped(picture.altText()) + "\" src=\""
                 + embedded(picture) + "\"></figure>");
@@ -150,27 +158,30 @@ public final class RunExport {
     }
 
     private List<String> facts() {
-        var end = sealed.getLast();
         var asked = (RunEvent.Proposed) story.first().event();
-        return List.of(
+        var facts = new ArrayList<>(List.of(
                 "State: " + last.word(),
                 "Plan: " + last.digest().hex(),
                 "Cluster: " + last.request().plan().ask().cluster() + ", id "
                         + last.request().plan().clusterId(),
                 "Asked by " + Escaped.label(last.request().asker()) + " in "
                         + Escaped.label(asked.place().room()) + " at "
-                        + Times.milli(story.first().at()),
-                "Record: " + sealed.size() + " events at positions "
-                        + sealed.getFirst().position() + " to " + end.position() + ", head " + end.head());
+                        + Times.milli(story.first().at())));
+        if (!sealed.isEmpty()) {
+            var end = sealed.getLast();
+            facts.add("Record: " + sealed.size() + " events at positions "
+                    + sealed.getFirst().position() + " to " + end.position() + ", head " + end.head());
+        }
+        return facts;
     }
 
     private List<String> plan() {
         var card = CardText.of(last.request().plan());
-        return card.lines().map(Escaped::line).toList();
+        return card.lines().map(veil).map(Escaped::line).toList();
     }
 
     private List<String> events() {
-        return story.eventLines();
+        return story.eventLines().stream().map(veil).toList();
     }
 
     private static List<String> preformatted(List<String> lines) {

@@ -9,6 +9,7 @@ import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
+import dev.quorate.http.page.RunTexts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,6 +75,12 @@ public final class RunHistory {
     List<String> eventLines() {
         return told.stream()
                 .flatMap(event -> event.lines().stream().map(line -> stamp(event.entry()) + Escaped.line(line)))
+                .toList();
+    }
+
+    List<RunTexts.Told> told() {
+        return told.stream()
+                .flatMap(event -> event.lines().stream().map(line -> new RunTexts.Told(event.entry(), line)))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.chat.console.ConsoleChat;
 import dev.quorate.core.delivery.Relay;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
@@ -15,16 +16,20 @@ import dev.quorate.deploy.chats.ChatService.Dependencies;
 import dev.quorate.deploy.config.Chats;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
+import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.deploy.config.Store;
+import dev.quorate.deploy.record.PageTexts;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.http.Routes;
+import dev.quorate.http.page.Site;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +57,7 @@ final class Bot {
     private final Engine engine;
     private final Access access;
     private final Web web;
+    private final Optional<Site> site;
     private volatile boolean closed;
     private final List<ConsoleChat> consoles;
     private final List<Connection> services;
@@ -76,10 +82,13 @@ final class Bot {
                         witness(),
                         clock),
                 configuration.watch()));
+        site = configuration.page().map(this::site);
+        site.map(Site::entrance).ifPresent(engine::connect);
         consoles = configuration.chats().console().stream()
                 .map(console -> open(new ConsoleWiring(configuration, clock).chat(console, engine::complete)))
                 .toList();
-        var dependencies = new Dependencies(kept, configuration.people()::approvers, engine::via, clock);
+        var dependencies =
+                new Dependencies(kept, configuration.people()::approvers, engine::via, clock, configuration.page());
         services = new ChatConnections(configuration.chats().services(), dependencies).leading(engine);
         services.forEach(this::open);
     }
@@ -155,7 +164,21 @@ final class Bot {
 
     /// What only the leading bot answers over HTTP.
     private Routes routes() {
-        return Routes.NONE;
+        return site.map(Site::routes).orElse(Routes.NONE);
+    }
+
+    private Site site(PageAddress address) {
+        var clusters = configuration.clusters().stream()
+                .map(ClusterSettings::inventory)
+                .toList();
+        return new Site(
+                new Site.Settings(
+                        address,
+                        configuration.people(),
+                        clusters,
+                        configuration.http().flatMap(HttpSettings::proxy)),
+                new Site.Sources(engine.watch(), store.journal(), new PageTexts(), access.redaction(), clock),
+                web.sessions(clock));
     }
 
     private void begin(Connection service) {

@@ -13,7 +13,9 @@ record ConsoleWiring(Configuration configuration, Clock clock) {
         var allowAs = console.allowAs() ? ConsoleChat.AllowAs.ROOT : ConsoleChat.AllowAs.NOBODY;
         var logins = configuration.people();
         return new ConsoleChat(
-                new ConsoleChat.Settings(console.socket(), rooms(), allowAs, logins::login), completion, clock);
+                new ConsoleChat.Settings(console.socket(), rooms(), allowAs, logins::login, configuration.page()),
+                completion,
+                clock);
     }
 
     List<String> rooms() {

@@ -9,6 +9,7 @@ import dev.quorate.deploy.store.LeaderElection;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.http.Routes;
+import dev.quorate.http.page.Site;
 import dev.quorate.journal.SqliteJournal;
 import java.time.Duration;
 import java.util.Optional;
@@ -58,7 +59,9 @@ public final class LeadershipLoop {
     /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
     /// call.
     public void begin() throws CannotListen, InterruptedException {
-        web.configure(configuration.http(), Routes.NONE);
+        web.configure(
+                configuration.http(),
+                configuration.page().map(_ -> Site.standingBy()).orElse(Routes.NONE));
         switch (configuration.store()) {
             case Store.Sqlite sqlite -> serveAlone(sqlite);
             case Store.Postgresql postgresql -> takeTurns(postgresql);

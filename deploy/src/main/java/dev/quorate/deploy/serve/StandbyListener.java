@@ -31,7 +31,8 @@ final class StandbyListener implements AutoCloseable {
         var endpoints = new EndpointChooser(configuration.clusters().stream()
                 .map(cluster -> cluster.inventory())
                 .toList());
-        var dependencies = new Dependencies(store, configuration.people()::approvers, endpoints::via, clock);
+        var dependencies =
+                new Dependencies(store, configuration.people()::approvers, endpoints::via, clock, configuration.page());
         services = new ChatConnections(configuration.chats().services(), dependencies).standingBy();
     }
 

@@ -1,9 +1,11 @@
 package dev.quorate.deploy.serve;
 
+import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.OwnNames;
 import dev.quorate.http.Routes;
+import dev.quorate.http.page.Sessions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Web implements AutoCloseable {
 
     private final AtomicReference<Routes> leading = new AtomicReference<>(Routes.NONE);
+    private Optional<Sessions> sessions = Optional.empty();
     private volatile Routes always = Routes.NONE;
     private volatile OwnNames names = new OwnNames(List.of());
 
@@ -36,6 +39,12 @@ public final class Web implements AutoCloseable {
     AutoCloseable whileLeading(Routes routes) {
         leading.set(routes);
         return () -> leading.compareAndSet(routes, Routes.NONE);
+    }
+
+    /// Who is signed in to the page. A reload signs nobody out.
+    synchronized Sessions sessions(Clock clock) {
+        sessions = sessions.or(() -> Optional.of(new Sessions(clock)));
+        return sessions.orElseThrow();
     }
 
     private HttpListener open(HttpSettings http) {

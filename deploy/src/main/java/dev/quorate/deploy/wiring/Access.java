@@ -2,6 +2,7 @@ package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort;
+import dev.quorate.core.redaction.Redaction;
 import dev.quorate.deploy.config.ClusterSettings;
 import java.util.List;
 
@@ -10,6 +11,11 @@ public interface Access {
     Ports into(ClusterSettings cluster);
 
     default void closeIdle() {}
+
+    /// Hides the secrets that these connections use.
+    default Redaction redaction() {
+        return new Redaction();
+    }
 
     /// - `open`: the resources to close when the bot closes
     record Ports(EtcdPort etcd, HostPort hosts, List<AutoCloseable> open) {

@@ -45,7 +45,10 @@ record CardJson(Card card, NoticeJson line) {
                         + " because ... | withdraw " + brief
                 : Choices.inWords(card).plain();
         return (CardView.whole(card).text() + "\n\nplan " + brief + " was made from the cluster as it was at "
-                        + Utc.clock(plan.observedAt()) + ".\n" + choices)
+                        + Utc.clock(plan.observedAt()) + ".\n"
+                        + line.page()
+                                .map(page -> "Its page: " + page.of(card.run()).url() + "\n")
+                                .orElse("") + choices)
                 .stripTrailing();
     }
 

@@ -8,6 +8,8 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /// One client connection. Its own thread reads lines until the connection ends.
 final class ClientConnection {
     private static final int LONGEST_SAID = 4000;
+    private static final int MOST_THREADS = 100;
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
     private final SocketChannel channel;
@@ -23,6 +26,7 @@ final class ClientConnection {
     private final ServerState server;
     private final MessageHandler handler;
     private final SendQueue sendQueue;
+    private final Deque<String> threads = new ArrayDeque<>();
     private @Nullable Membership seat;
 
     /// The client's room and identity, known after its hello.
@@ -55,6 +59,19 @@ final class ClientConnection {
 
     SendQueue sendQueue() {
         return sendQueue;
+    }
+
+    /// Whether one of this client's latest messages began this thread.
+    synchronized boolean began(String thread) {
+        return threads.contains(thread);
+    }
+
+    private synchronized String newThread() {
+        threads.addLast(server.newThread());
+        if (threads.size() > MOST_THREADS) {
+            threads.removeFirst();
+        }
+        return threads.getLast();
     }
 
     private void handleAll(LineInput input) throws IOException {
@@ -118,7 +135,7 @@ final class ClientConnection {
 
     /// Passes a message to the handler. Sends its thread to the client first, before any reply can arrive.
     private void pass(Membership at, String text) {
-        var place = new Place(at.name(), server.newThread());
+        var place = new Place(at.name(), newThread());
         sendQueue.put(server.acknowledgement(place.thread()));
         at.room().relay(sendQueue, server.said(place, who(at), Passwords.hidden(text)));
         try {

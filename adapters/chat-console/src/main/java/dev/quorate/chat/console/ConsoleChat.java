@@ -1,6 +1,9 @@
 package dev.quorate.chat.console;
 
+import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.MessageHandler;
@@ -14,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -33,9 +37,20 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     /// - `rooms`: the rooms that clusters are bound to, as written in the configuration: `console:ops`
     /// - `allowAs`: who may speak as any person, for drills and demos
     /// - `logins`: maps a person's name or a login to the login
-    public record Settings(Path socket, List<String> rooms, AllowAs allowAs, UnaryOperator<String> logins) {
+    /// - `page`: where cards link to
+    public record Settings(
+            Path socket,
+            List<String> rooms,
+            AllowAs allowAs,
+            UnaryOperator<String> logins,
+            Optional<PageAddress> page) {
         public Settings {
             rooms = List.copyOf(rooms);
+        }
+
+        /// For a bot without a web page.
+        public Settings(Path socket, List<String> rooms, AllowAs allowAs, UnaryOperator<String> logins) {
+            this(socket, rooms, allowAs, logins, Optional.empty());
         }
 
         /// Creates settings in which a person's name is their login.
@@ -89,6 +104,20 @@ public final class ConsoleChat implements ChatPort.Live, AutoCloseable {
     @Override
     public void tell(Place place, Notice notice) {
         show(place, notice, clock.now());
+    }
+
+    /// Sends the link to the one client that asked. The room and its backlog get nothing.
+    @Override
+    public Optional<Notice> confide(Place place, String words, Sheet.Link link) {
+        var asker =
+                clients.stream().filter(client -> client.began(place.thread())).findFirst();
+        asker.ifPresent(client -> client.sendQueue().put(server.answer(place, words + "\n" + link.url())));
+        return asker.isPresent()
+                ? Optional.empty()
+                : Optional.of(new Notice.Refused(new Refusal(
+                        "I sent no link.",
+                        "You are not connected to the leading bot, and other bots would show the link to everybody.",
+                        "Say `page` at the console of the leading bot.")));
     }
 
     /// Shows a notice with the time at which it was first posted.

@@ -2,18 +2,24 @@ package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Renders a notice as the JSON objects of `--json`: first the common fields in a fixed order, then those of its kind.
 /// A notice is one object, except that each line of a host's journal is its own object.
-record NoticeJson(Instant at, Place place) {
+record NoticeJson(Instant at, Place place, Optional<PageAddress> page) {
     /// Digests are shortened to their first characters, as people type them.
     private static final int BRIEF = 8;
+
+    NoticeJson(Instant at, Place place) {
+        this(at, place, Optional.empty());
+    }
 
     /// `first`: the card of this run was not shown in this room before.
     List<ObjectNode> of(Notice notice, boolean first) {

@@ -1,6 +1,7 @@
 package dev.quorate.chat.console;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Place;
@@ -27,6 +28,7 @@ final class Room {
     private static final int MOST_SHOWN = 1000;
 
     private final LongSupplier numbers;
+    private final Optional<PageAddress> page;
     private final Deque<RoomLine> backlog = new ArrayDeque<>();
     private final SequencedMap<RunId, Open> open = new LinkedHashMap<>();
     private final SequencedSet<RunId> shown = new LinkedHashSet<>();
@@ -40,12 +42,13 @@ final class Room {
         }
     }
 
-    Room(LongSupplier numbers) {
+    Room(LongSupplier numbers, Optional<PageAddress> page) {
+        this.page = page;
         this.numbers = numbers;
     }
 
     synchronized void tell(Place place, Notice notice, Instant at) {
-        var json = new NoticeJson(at, place);
+        var json = new NoticeJson(at, place, page);
         var card = notice instanceof Notice.CardShown(var shownCard) ? Optional.of(shownCard) : Optional.<Card>empty();
         var first = card.map(Card::run).filter(this::isNew).isPresent();
         json.of(notice, first).forEach(this::post);

@@ -50,7 +50,7 @@ final class ServerState {
     }
 
     Room room(String name) {
-        return rooms.computeIfAbsent(name, _ -> new Room(lines::incrementAndGet));
+        return rooms.computeIfAbsent(name, _ -> new Room(lines::incrementAndGet, settings.page()));
     }
 
     /// Resolves a room name. `ops` means `console:ops`. The name is optional if there is only one room.
@@ -121,6 +121,12 @@ final class ServerState {
                 .fields("said", "", "", 0, "", text)
                 .with("who", who)
                 .node();
+    }
+
+    String answer(Place place, String text) {
+        return Wire.line(new NoticeJson(clock.now(), place)
+                .of(new Notice.Answered(text), false)
+                .getFirst());
     }
 
     String error(String text) {

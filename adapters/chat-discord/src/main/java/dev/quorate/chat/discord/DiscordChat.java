@@ -42,7 +42,7 @@ public final class DiscordChat extends RemoteChat<MessageCreateData> {
         var breaker = new Breaker(bot.clock());
         var rest = new Rest(settings.apiUrl(), settings.token(), settings.network(), breaker, bot.clock());
         var tokens = new Tokens(bot.clock());
-        super(new DiscordClient(rest, tokens), new ComponentRendering(), new DiscordDialect(), bot);
+        super(new DiscordClient(rest, tokens), new ComponentRendering(bot.page()), new DiscordDialect(), bot);
         this.settings = settings;
         this.commands = commands;
         this.breaker = breaker;

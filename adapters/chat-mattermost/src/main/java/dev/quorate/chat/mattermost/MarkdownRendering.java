@@ -7,6 +7,7 @@ import dev.quorate.core.layout.CardFooter;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Choices;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
@@ -36,9 +37,21 @@ final class MarkdownRendering extends SheetRendering<Message> {
 
     private static final Pattern MARKUP = Pattern.compile("(" + ESCAPABLE + ")|" + UNESCAPABLE);
 
+    private final Optional<PageAddress> page;
+
+    /// Its cards link to this page.
+    MarkdownRendering(Optional<PageAddress> page) {
+        this.page = page;
+    }
+
+    MarkdownRendering() {
+        this(Optional.empty());
+    }
+
     @Override
     public Message card(Card card) {
-        return card(card, view(card), Choices.inWords(card));
+        var link = page.map(address -> "\n" + markdown(address.of(card.run()))).orElse("");
+        return new Message(card(card, view(card), Choices.inWords(card)).markdown() + link, List.of());
     }
 
     private static Message card(Card card, CardView view, Line next) {
@@ -83,7 +96,7 @@ final class MarkdownRendering extends SheetRendering<Message> {
                 .map(line -> line.plain().replace("```", "'''") + "\n")
                 .collect(Collectors.joining());
         var markdown = text(sheet.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
-        var link = sheet.link().map(to -> " [" + to.label() + "](" + to.url() + ")");
+        var link = sheet.link().map(to -> " " + markdown(to));
         return new Rendered<>(new Message(markdown + link.orElse(""), sheet.calls()), sheet.file());
     }
 
@@ -96,6 +109,10 @@ final class MarkdownRendering extends SheetRendering<Message> {
 
     private static String text(List<Line> lines) {
         return lines.stream().map(MarkdownRendering::markdown).collect(Collectors.joining("\n"));
+    }
+
+    private static String markdown(Sheet.Link link) {
+        return "[" + link.label() + "](" + link.url() + ")";
     }
 
     private static String markdown(Line line) {

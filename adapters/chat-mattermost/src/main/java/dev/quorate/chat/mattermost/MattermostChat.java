@@ -17,7 +17,11 @@ public final class MattermostChat extends RemoteChat<Message> {
 
     public MattermostChat(Settings settings, Needs bot) {
         var rest = new Rest(settings);
-        super(new MattermostClient(rest, settings.url()), new MarkdownRendering(), new MattermostDialect(), bot);
+        super(
+                new MattermostClient(rest, settings.url()),
+                new MarkdownRendering(bot.page()),
+                new MattermostDialect(),
+                bot);
         this.rest = rest;
         directory = new Directory(rest);
     }

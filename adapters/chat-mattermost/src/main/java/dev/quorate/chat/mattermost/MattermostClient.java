@@ -53,6 +53,21 @@ record MattermostClient(Rest rest, String url) implements ChatClient<Message> {
                 .map(_ -> true);
     }
 
+    /// All of the message is our own text. So it needs no `unsafe_links`, under which its link could not be clicked.
+    @Override
+    public Result<Privately> confide(String channel, String user, Optional<String> thread, Message message) {
+        return id(rest.get("users/me"))
+                .then(me -> id(rest.send(
+                        "POST",
+                        "channels/direct",
+                        Rest.JSON.createArrayNode().add(me).add(user))))
+                .then(direct -> rest.send(
+                        "POST",
+                        "posts",
+                        draft(direct, Optional.empty(), message.markdown()).without("props")))
+                .map(_ -> Privately.IN_A_DIRECT_MESSAGE);
+    }
+
     @Override
     public Result<String> upload(Upload file, Body content) {
         return rest.upload(file.channel(), file.fileName(), content).then(stored -> {

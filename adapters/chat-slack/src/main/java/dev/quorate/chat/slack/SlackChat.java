@@ -26,7 +26,7 @@ public final class SlackChat extends RemoteChat<Message> {
 
     public SlackChat(Settings settings, Needs bot) {
         var api = new WebApi(settings.apiUrl(), settings.botToken(), settings.network(), bot.clock());
-        super(api, new BlockRendering(), new SlackDialect(), bot);
+        super(api, new BlockRendering(bot.page()), new SlackDialect(), bot);
         this.settings = settings;
         this.api = api;
         directory = new Directory(api.sdk(), settings.botToken().secret(), clock);

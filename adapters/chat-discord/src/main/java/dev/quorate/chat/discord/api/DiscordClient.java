@@ -74,15 +74,36 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
     /// without a notification.
     @Override
     public Result<Boolean> ephemeral(String channel, String user, Optional<String> thread, MessageCreateData message) {
+        return whispered(channel, user, message).orElseGet(() -> publicFallback(channel, user, thread, message));
+    }
+
+    /// Without a recent interaction it sends a direct message.
+    @Override
+    public Result<Privately> confide(String channel, String user, Optional<String> thread, MessageCreateData message) {
+        return whispered(channel, user, message)
+                .map(result -> result.map(_ -> Privately.IN_THE_CHANNEL))
+                .orElseGet(() -> direct(user, message));
+    }
+
+    /// Empty if there is no interaction to answer.
+    private Optional<Result<Boolean>> whispered(String channel, String user, MessageCreateData message) {
         var pass = tokens.newest(channel, user);
         if (pass.isPresent()) {
             var reply = rest.call(whisper(pass.get(), message));
             if (!(reply instanceof Reply.No)) {
-                return Advice.of(reply, _ -> true);
+                return Optional.of(Advice.of(reply, _ -> true));
             }
             tokens.forget(channel, user, pass.get());
         }
-        return publicFallback(channel, user, thread, message);
+        return Optional.empty();
+    }
+
+    private Result<Privately> direct(String user, MessageCreateData message) {
+        var opened = rest.call(Call.post("users/@me/channels", Payloads.object().put("recipient_id", user)));
+        return Advice.of(opened, DiscordClient::id)
+                .then(channel -> Advice.of(
+                        rest.call(Call.post(MESSAGES, Payloads.direct(message), channel)),
+                        _ -> Privately.IN_A_DIRECT_MESSAGE));
     }
 
     private static Call whisper(Tokens.Grant pass, MessageCreateData message) {

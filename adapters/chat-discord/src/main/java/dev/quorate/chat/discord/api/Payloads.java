@@ -56,6 +56,10 @@ final class Payloads {
         return body.put("flags", body.path("flags").asInt() | MessageFlag.EPHEMERAL.getValue());
     }
 
+    static ObjectNode direct(MessageCreateData message) {
+        return whole(message, List.of());
+    }
+
     /// Builds the public fallback for a private reply.
     static ObjectNode publicFallback(MessageCreateData message, String nonce) {
         var body = whole(message, List.of());

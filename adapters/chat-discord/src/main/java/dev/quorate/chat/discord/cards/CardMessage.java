@@ -3,12 +3,14 @@ package dev.quorate.chat.discord.cards;
 import dev.quorate.core.layout.CardFooter;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.run.RunState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import net.dv8tion.jda.api.components.MessageTopLevelComponent;
 import net.dv8tion.jda.api.components.container.Container;
@@ -24,10 +26,15 @@ public final class CardMessage {
     private CardMessage() {}
 
     static MessageCreateData of(Card card) {
+        return of(card, Optional.empty());
+    }
+
+    static MessageCreateData of(Card card, Optional<Sheet.Link> page) {
         var view = view(card);
         var parts = new ArrayList<MessageTopLevelComponent>();
         parts.add(framed(card, view, true));
         parts.addAll(Buttons.of(card, view.showsAll()));
+        page.map(SheetRenderer::opening).ifPresent(parts::add);
         return SheetRenderer.laidOut(parts, false);
     }
 

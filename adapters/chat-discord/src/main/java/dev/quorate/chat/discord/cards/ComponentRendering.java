@@ -3,6 +3,7 @@ package dev.quorate.chat.discord.cards;
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.delivery.SheetRendering;
 import dev.quorate.core.layout.Budget;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Card;
 import java.util.Optional;
@@ -11,9 +12,21 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 
 /// Renders notices as Discord markdown and components.
 public final class ComponentRendering extends SheetRendering<MessageCreateData> {
+
+    private final Optional<PageAddress> page;
+
+    /// Its cards link to this page.
+    public ComponentRendering(Optional<PageAddress> page) {
+        this.page = page;
+    }
+
+    public ComponentRendering() {
+        this(Optional.empty());
+    }
+
     @Override
     public MessageCreateData card(Card card) {
-        return CardMessage.of(card);
+        return CardMessage.of(card, page.map(address -> address.of(card.run())));
     }
 
     @Override

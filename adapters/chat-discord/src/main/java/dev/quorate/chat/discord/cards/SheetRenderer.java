@@ -69,8 +69,12 @@ final class SheetRenderer {
                     .map(button -> Button.secondary(ButtonId.SAY + button.command(), button.label()))
                     .toList()));
         }
-        sheet.link().ifPresent(link -> whole.addComponents(ActionRow.of(Button.link(link.url(), link.label()))));
+        sheet.link().map(SheetRenderer::opening).ifPresent(whole::addComponents);
         return new Rendered<>(whole.build(), sheet.file());
+    }
+
+    static ActionRow opening(Sheet.Link link) {
+        return ActionRow.of(Button.link(link.url(), link.label()));
     }
 
     private static MessageCreateData content(String text, boolean silent) {

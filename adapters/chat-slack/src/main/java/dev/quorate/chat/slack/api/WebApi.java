@@ -110,6 +110,12 @@ public final class WebApi implements ChatClient<Message>, AutoCloseable {
                 _ -> true);
     }
 
+    /// Both ways of `ephemeral` are private.
+    @Override
+    public Result<Privately> confide(String channel, String user, Optional<String> thread, Message message) {
+        return ephemeral(channel, user, thread, message).map(_ -> Privately.IN_THE_CHANNEL);
+    }
+
     @Override
     public Result<String> upload(Upload file, Body body) {
         return fileUpload.upload(file, body);

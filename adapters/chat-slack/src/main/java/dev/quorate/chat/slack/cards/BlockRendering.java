@@ -4,6 +4,7 @@ import com.slack.api.model.block.LayoutBlock;
 import dev.quorate.core.delivery.Rendered;
 import dev.quorate.core.delivery.SheetRendering;
 import dev.quorate.core.layout.Budget;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Card;
 import java.util.ArrayList;
@@ -17,9 +18,20 @@ public final class BlockRendering extends SheetRendering<Message> {
 
     private static final int SHARED_BLOCKS = 30;
 
+    private final Optional<PageAddress> page;
+
+    /// Its cards link to this page.
+    public BlockRendering(Optional<PageAddress> page) {
+        this.page = page;
+    }
+
+    public BlockRendering() {
+        this(Optional.empty());
+    }
+
     @Override
     public Message card(Card card) {
-        return CardMessage.of(card);
+        return CardMessage.of(card, page.map(address -> address.of(card.run())));
     }
 
     @Override

@@ -6,10 +6,12 @@ import dev.quorate.core.layout.CardFooter;
 import dev.quorate.core.layout.CardView;
 import dev.quorate.core.layout.Headline;
 import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Escaped;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Renders a `CardView` as blocks, with the buttons of the run's state.
 /// The card is edited in place, always with its blocks, because editing only the text would leave the old buttons
@@ -21,16 +23,20 @@ public final class CardMessage {
     private CardMessage() {}
 
     public static Message of(Card card) {
+        return of(card, Optional.empty());
+    }
+
+    static Message of(Card card, Optional<Sheet.Link> page) {
         var view = view(card);
         var opening = List.of(Line.of(Headline.brief(card)), Line.of(Headline.state(card) + "."));
-        return message(card, opening, view, Buttons.of(card, view.showsAll()));
+        return message(card, opening, view, Buttons.of(card, view.showsAll()), page);
     }
 
     /// Renders the card of a plan that nobody is asked to approve.
     static Message preview(Card card) {
         var opening = Line.of("Preview, nobody is asked to approve it: "
                 + Escaped.cut(card.request().plan().title(), 150) + ".");
-        return message(card, List.of(opening), view(card).asPreview(), List.of());
+        return message(card, List.of(opening), view(card).asPreview(), List.of(), Optional.empty());
     }
 
     /// Checks whether the card shows every step and note of the plan. If not, only people who have seen the whole plan
@@ -40,7 +46,8 @@ public final class CardMessage {
     }
 
     /// - `opening`: what a notification shows first
-    private static Message message(Card card, List<Line> opening, CardView view, List<LayoutBlock> buttons) {
+    private static Message message(
+            Card card, List<Line> opening, CardView view, List<LayoutBlock> buttons, Optional<Sheet.Link> page) {
         var blocks = new ArrayList<LayoutBlock>();
         blocks.add(BlockWriter.header(view.title()));
         blocks.addAll(BlockWriter.lines(view.top()));
@@ -49,6 +56,7 @@ public final class CardMessage {
             blocks.addAll(BlockWriter.lines(view.bottom()));
         }
         blocks.addAll(buttons);
+        page.map(Buttons::opening).ifPresent(blocks::add);
         blocks.add(BlockWriter.small(CardFooter.of(card, view.showsAll() && !buttons.isEmpty())));
         var text = new ArrayList<>(opening);
         text.addAll(view.top());

@@ -1,0 +1,46 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.layout.Headline;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.watch.ClusterView;
+
+/// A state in words. `tone` is a class of the style sheet, which gives it a color and a shape.
+record Badge(String tone, String label) {
+
+    static final String GOOD = "good";
+    static final String WARN = "warn";
+    static final String BAD = "bad";
+    static final String BUSY = "busy";
+    static final String IDLE = "idle";
+
+    static Badge of(ClusterView.State state) {
+        var tone = switch (state) {
+            case DOWN -> BAD;
+            case UNKNOWN -> IDLE;
+            case DEGRADED -> WARN;
+            case HEALTHY -> GOOD;
+        };
+        return new Badge(tone, state.word());
+    }
+
+    static Badge of(Severity severity) {
+        var tone = switch (severity) {
+            case CRITICAL -> BAD;
+            case WARNING -> WARN;
+            case NOTE -> IDLE;
+        };
+        return new Badge(tone, severity.word());
+    }
+
+    static Badge of(Progress run) {
+        var tone = switch (run.state()) {
+            case RUNNING, PAUSED -> BUSY;
+            case WAITING, STOPPED -> WARN;
+            case NEEDS_PERSON, FAILED -> BAD;
+            case DONE -> GOOD;
+            case DENIED, EXPIRED, VOID -> IDLE;
+        };
+        return new Badge(tone, run.state().over() ? run.word() : Headline.word(run.state()));
+    }
+}

@@ -1,0 +1,138 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.detect.Figures;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+
+/// One figure of all members over time, as SVG paths. The scale begins at zero.
+///
+/// - `top`, `middle`: the values at the upper edge and halfway there
+record Chart(String title, String top, String middle, List<Series> series, List<Lanes.Tick> ticks) {
+
+    /// The `viewBox` of the template.
+    private static final int WIDTH = 600;
+
+    private static final int HEIGHT = 200;
+
+    /// How many looks of a line the style sheet has.
+    private static final int LOOKS = 5;
+
+    /// - `last`: the newest value; `peak`: the highest
+    record Series(String name, int look, String path, String last, String peak) {}
+
+    enum Unit {
+        MILLIS,
+        BYTES;
+
+        String words(long value) {
+            return switch (this) {
+                case MILLIS -> value < 1000 ? value + " ms" : String.format(Locale.ROOT, "%.1f s", value / 1000.0);
+                case BYTES -> Figures.bytes(value);
+            };
+        }
+
+        /// A round value above this one, whose half is round too.
+        long above(long value) {
+            var steps = switch (this) {
+                case MILLIS ->
+                    LongStream.iterate(10, ten -> ten * 10)
+                            .limit(12)
+                            .flatMap(ten -> LongStream.of(ten, 2 * ten, 4 * ten, 6 * ten));
+                case BYTES -> LongStream.range(14, 62).flatMap(power -> LongStream.of(1L << power, 3L << (power - 1)));
+            };
+            return steps.filter(step -> step > value + value / 20).findFirst().orElse(value);
+        }
+    }
+
+    /// From the first reading until now, in seconds since 1970.
+    record Window(long from, long to) {
+        private static final long SHORTEST = 60;
+
+        static Optional<Window> of(Map<String, List<Past.Point>> members, Instant now) {
+            var to = now.getEpochSecond();
+            return members.values().stream()
+                    .flatMap(List::stream)
+                    .map(Past.Point::second)
+                    .min(Long::compare)
+                    .map(first -> new Window(Math.min(first, to - SHORTEST), to));
+        }
+
+        double share(long second) {
+            return Math.clamp((double) (second - from) / (to - from), 0, 1);
+        }
+
+        List<Lanes.Tick> ticks() {
+            var pattern = to - from < 600 ? "HH:mm:ss" : to - from < 86_400 ? "HH:mm" : "MMM d, HH:mm";
+            var format = DateTimeFormatter.ofPattern(pattern, Locale.US).withZone(ZoneOffset.UTC);
+            return List.of(
+                    Lanes.Tick.of(0, format.format(Instant.ofEpochSecond(from))),
+                    Lanes.Tick.of(0.5, format.format(Instant.ofEpochSecond((from + to) / 2))),
+                    Lanes.Tick.of(1, "now"));
+        }
+    }
+
+    /// Empty if the figure was never read.
+    static Optional<Chart> of(
+            String title,
+            SortedMap<String, List<Past.Point>> members,
+            ToLongFunction<Past.Point> figure,
+            Unit unit,
+            Instant now) {
+        ToLongFunction<Past.Point> read = point -> point.up() ? figure.applyAsLong(point) : Past.Point.NOT_READ;
+        var highest = peak(members.values().stream().flatMap(List::stream).toList(), read);
+        return Window.of(members, now).filter(_ -> highest >= 0).map(window -> {
+            var top = unit.above(highest);
+            var series = new ArrayList<Series>();
+            members.forEach((name, points) -> series.add(new Series(
+                    name,
+                    series.size() % LOOKS,
+                    path(points, read, window, top),
+                    last(points, read, unit),
+                    peak(points, read) < 0 ? "" : unit.words(peak(points, read)))));
+            return new Chart(title, unit.words(top), unit.words(top / 2), series, window.ticks());
+        });
+    }
+
+    private static long peak(List<Past.Point> points, ToLongFunction<Past.Point> read) {
+        return points.stream().mapToLong(read).max().orElse(Past.Point.NOT_READ);
+    }
+
+    private static String last(List<Past.Point> points, ToLongFunction<Past.Point> read, Unit unit) {
+        if (!points.isEmpty() && !points.getLast().up()) {
+            return "down";
+        }
+        return points.reversed().stream()
+                .map(read::applyAsLong)
+                .filter(value -> value >= 0)
+                .findFirst()
+                .map(unit::words)
+                .orElse("not read");
+    }
+
+    /// The line breaks where the member was down, and goes on over a reading without this figure.
+    private static String path(List<Past.Point> points, ToLongFunction<Past.Point> read, Window window, long top) {
+        var path = new StringBuilder();
+        var isDrawing = false;
+        for (var point : points) {
+            var value = read.applyAsLong(point);
+            if (value >= 0) {
+                var at = Math.round(WIDTH * window.share(point.second())) + " "
+                        + Math.round(HEIGHT * (1 - (double) value / top));
+                // A line of no length makes a lone reading a dot.
+                path.append(isDrawing ? "L" + at : "M" + at + "h0");
+            }
+            isDrawing = point.up() && (isDrawing || value >= 0);
+        }
+        return path.toString();
+    }
+}

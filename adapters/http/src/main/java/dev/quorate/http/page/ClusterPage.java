@@ -1,0 +1,175 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.CertificateEnd;
+import dev.quorate.core.detect.Figures;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.watch.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// One cluster, as the watch has last seen it. A list stands for a part that may be missing.
+///
+/// - `seen`: when that was; empty before the first look
+/// - `stale`: whether that is too long ago to act on
+record ClusterPage(
+        String name,
+        Badge badge,
+        String headline,
+        String seen,
+        boolean stale,
+        List<String> remarks,
+        List<RunIndex.Run> open,
+        List<Found> findings,
+        List<MemberRow> members,
+        History history,
+        List<Saved> snapshots,
+        String restored,
+        String olderSnapshots,
+        List<Certificate> certificates,
+        boolean usesTls,
+        List<RunIndex.Run> runs,
+        String record) {
+
+    private static final int MOST_FINDINGS = 30;
+    private static final int MOST_CLUES = 5;
+    private static final int MOST_SNAPSHOTS = 6;
+    private static final int DAYS_TO_RENEW = 30;
+    private static final Duration STALE = Duration.ofMinutes(1);
+
+    record Found(
+            Badge badge,
+            String code,
+            Words summary,
+            List<Evidence> evidence,
+            List<Words> meaning,
+            List<Advice> cures) {}
+
+    record Evidence(String at, String text) {}
+
+    /// Lines for a shell are left to the chat: they can hold a unit's settings, and a veiled command is another one.
+    record Advice(Words words, String command, boolean hasShellLines) {}
+
+    record Saved(String file, String age, String size, String revision, Badge badge, String copy) {}
+
+    record Certificate(String where, String what, String name, String until, Badge badge) {}
+
+    static ClusterPage of(ClusterView view, List<RunIndex.Run> runs, Instant now) {
+        var name = view.inventory().name();
+        var snapshots = view.seen().map(ClusterState::snapshots).orElse(List.of());
+        return new ClusterPage(
+                name.value(),
+                Badge.of(view.state()),
+                view.headline(),
+                view.seen()
+                        .map(seen -> Utc.clock(seen.at()) + ", " + Words.span(seen.at(), now) + " ago")
+                        .orElse(""),
+                view.seen().filter(seen -> seen.at().plus(STALE).isBefore(now)).isPresent(),
+                remarks(view, now),
+                runs.stream().filter(run -> !run.state().over()).toList(),
+                view.findings().stream()
+                        .limit(MOST_FINDINGS)
+                        .map(finding -> found(finding, name))
+                        .toList(),
+                view.seen().map(MemberRow::of).orElse(List.of()),
+                History.of(view.past(), now),
+                snapshots.stream()
+                        .limit(MOST_SNAPSHOTS)
+                        .map(snapshot -> saved(snapshot, now))
+                        .toList(),
+                Snapshot.lastRestored(snapshots)
+                        .flatMap(Snapshot::proof)
+                        .map(proof -> Words.span(proof.at(), now) + " ago")
+                        .orElse(""),
+                snapshots.size() > MOST_SNAPSHOTS
+                        ? Words.count(snapshots.size() - MOST_SNAPSHOTS, "older snapshot")
+                        : "",
+                view.seen().map(CertificateEnd::in).orElse(List.of()).stream()
+                        .map(one -> certificate(one, now))
+                        .toList(),
+                view.inventory().endpoints().stream()
+                        .anyMatch(url -> url.scheme().equals("https")),
+                runs,
+                Link.to(Link.RECORD).with("cluster", name).toString());
+    }
+
+    private static List<String> remarks(ClusterView view, Instant now) {
+        return view.speaks()
+                ? view.quietUntil().filter(now::isBefore).map(until -> "Quiet until " + Utc.day(until) + ".").stream()
+                        .toList()
+                : List.of("Its findings are not posted in its rooms.");
+    }
+
+    private static Found found(Finding finding, ClusterName cluster) {
+        return new Found(
+                Badge.of(finding.severity()),
+                finding.code().id(),
+                Words.of(finding.summary()),
+                finding.evidence().stream()
+                        .limit(MOST_CLUES)
+                        .map(clue -> new Evidence(Utc.clock(clue.at()), clue.text()))
+                        .toList(),
+                Stream.of(finding.meaning())
+                        .filter(text -> !text.isEmpty())
+                        .map(Words::of)
+                        .toList(),
+                finding.cures().stream().map(cure -> advice(cure, cluster)).toList());
+    }
+
+    /// A command names its cluster, because the room in which it is pasted may have several.
+    private static Advice advice(Cure cure, ClusterName cluster) {
+        var words = Words.of(cure.words().replaceFirst(":$", "."));
+        return switch (cure) {
+            case Cure.Command(_, var command) -> new Advice(words, naming(cluster, command), false);
+            case Cure.ByHand byHand -> new Advice(words, "", !byHand.lines().isEmpty());
+        };
+    }
+
+    private static String naming(ClusterName cluster, String command) {
+        var parts = command.split("(?= because )", 2);
+        return parts[0].contains(" on " + cluster)
+                ? command
+                : parts[0] + " on " + cluster + (parts.length == 2 ? parts[1] : "");
+    }
+
+    private static Saved saved(Snapshot snapshot, Instant now) {
+        var proof = snapshot.proof()
+                .map(Proof::kind)
+                .map(kind -> new Badge(
+                        switch (kind) {
+                            case RESTORED -> Badge.GOOD;
+                            case READ -> Badge.IDLE;
+                            case DAMAGED -> Badge.BAD;
+                        },
+                        kind.word()));
+        return new Saved(
+                snapshot.fileName(),
+                Words.span(snapshot.at(), now),
+                Figures.bytes(snapshot.bytes()),
+                String.format(Locale.ROOT, "%,d", snapshot.revision()),
+                proof.orElse(new Badge(Badge.IDLE, "not tested")),
+                snapshot.copy().isPresent() ? "has a second copy" : "");
+    }
+
+    private static Certificate certificate(CertificateEnd one, Instant now) {
+        var days = one.daysLeft(now);
+        return new Certificate(
+                one.where().word(),
+                one.what().words(),
+                one.name(),
+                LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC).toString(),
+                days < 0
+                        ? new Badge(Badge.BAD, "expired")
+                        : new Badge(days < DAYS_TO_RENEW ? Badge.WARN : Badge.GOOD, Words.span(now, one.notAfter())));
+    }
+}

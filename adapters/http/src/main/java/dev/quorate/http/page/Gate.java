@@ -1,0 +1,129 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.port.Entrance;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.People;
+import dev.quorate.http.Call;
+import dev.quorate.http.Reply;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Says who is behind a request, and turns a link into a session.
+final class Gate implements Entrance {
+
+    static final String LOGIN = "/login";
+    static final String TICKET = "ticket";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Gate.class);
+    private static final Pattern OWN_PAGE = Pattern.compile("/(runs|clusters)/[\\w.-]{1,253}");
+
+    private final Site.Settings settings;
+    private final Sessions sessions;
+    private final boolean isSecure;
+    private final String sessionCookie;
+    private final String wishCookie;
+
+    Gate(Site.Settings settings, Sessions sessions) {
+        this.settings = settings;
+        this.sessions = sessions;
+        var address = URI.create(settings.address().base());
+        isSecure = address.getScheme().equals("https");
+        // Browsers share a host's cookies among its ports, and two bots may listen on one loopback.
+        sessionCookie =
+                (isSecure ? "__Host-quorate" : "quorate") + (address.getPort() < 0 ? "" : "-" + address.getPort());
+        wishCookie = sessionCookie + "-wish";
+        sessions.keepOnly(settings.people());
+    }
+
+    @Override
+    public String link(People.Account account, String room) {
+        var person = settings.people().whois(account).orElseThrow().name();
+        return settings.address().base() + LOGIN + "?" + TICKET + "="
+                + sessions.ticket(person, new Sessions.Grant(account, room));
+    }
+
+    /// The proxy's word comes first: whom it names is who looks, whatever cookie the browser still has.
+    Optional<Viewer> viewer(Call call) {
+        var login = proxyLogin(call);
+        if (login.isPresent()) {
+            var proxy = settings.proxy().orElseThrow();
+            return proxy.person(login.get(), settings.people())
+                    .map(person -> viewer(person.name(), proxy.roomsOf(person), false));
+        }
+        return session(call)
+                .flatMap(sessions::use)
+                .map(pass -> viewer(
+                        pass.person(),
+                        pass.grants().stream().map(Sessions.Grant::room).collect(Collectors.toSet()),
+                        true));
+    }
+
+    Optional<String> proxyLogin(Call call) {
+        return settings.proxy().flatMap(proxy -> proxy.login(call));
+    }
+
+    /// Whose link this is. Link previews get no further than this, so they use nothing up.
+    Optional<String> holderOf(String ticket) {
+        return sessions.holderOf(ticket).map(Sessions.Pass::person);
+    }
+
+    /// Empty if the link is unknown, used or too old.
+    Optional<Reply> signIn(Call call, String ticket) {
+        var person = holderOf(ticket);
+        return sessions.redeem(ticket, session(call)).map(secret -> {
+            LOG.info(
+                    "{} signed in to the page from {}",
+                    person.orElse(""),
+                    call.peer().getHostAddress());
+            var wish = call.cookies(wishCookie).stream()
+                    .filter(OWN_PAGE.asMatchPredicate())
+                    .findFirst();
+            return withCookie(Reply.seeOther(wish.orElse("/")), sessionCookie, secret, Sessions.LONGEST);
+        });
+    }
+
+    Reply signOut(Call call) {
+        session(call).ifPresent(sessions::end);
+        return withCookie(Reply.seeOther("/"), sessionCookie, "", Duration.ZERO);
+    }
+
+    /// Lets the next sign-in lead to the page that was asked for, such as a card's run.
+    Reply remembering(Call call, Reply refusal) {
+        return OWN_PAGE.matcher(call.path()).matches()
+                ? withCookie(refusal, wishCookie, call.path(), Entrance.VALID)
+                : refusal;
+    }
+
+    /// Another site must not sign a visitor in as somebody else, or out.
+    static boolean isFromOwnPage(Call call) {
+        return call.header("Sec-Fetch-Site").map("same-origin"::equals).orElse(true);
+    }
+
+    private Optional<String> session(Call call) {
+        return call.cookies(sessionCookie).stream().findFirst();
+    }
+
+    private Viewer viewer(String name, Set<String> rooms, boolean hasSession) {
+        return new Viewer(
+                name,
+                settings.clusters().stream()
+                        .filter(cluster -> !Collections.disjoint(cluster.rooms(), rooms))
+                        .collect(Collectors.toUnmodifiableMap(Inventory::name, cluster -> cluster)),
+                hasSession);
+    }
+
+    /// `Lax`, because people follow links from their chat.
+    private Reply withCookie(Reply reply, String name, String value, Duration life) {
+        return reply.with(
+                "Set-Cookie",
+                name + "=" + value + "; Path=/; Max-Age=" + life.toSeconds() + "; HttpOnly; SameSite=Lax"
+                        + (isSecure ? "; Secure" : ""));
+    }
+}

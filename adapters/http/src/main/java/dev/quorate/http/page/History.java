@@ -1,0 +1,110 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Utc;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the watch remembers of a cluster: who was up and who led, a chart for each figure, and what changed.
+///
+/// - `lanes`: one, or none before the first reading
+record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
+
+    private static final int MOST_EVENTS = 8;
+
+    /// An outage of seconds must still be seen in an hour.
+    private static final double NARROWEST = 0.008;
+
+    record Event(String at, String text) {}
+
+    static History of(Past past, Instant now) {
+        var recent = courses(past, Past.Course::recent);
+        var charts = Stream.of(
+                Chart.of("Time to answer", recent, Past.Point::answerMillis, Chart.Unit.MILLIS, now),
+                Chart.of("fsync, 99th percentile", recent, Past.Point::fsyncMillis, Chart.Unit.MILLIS, now),
+                Chart.of(
+                        "Database size",
+                        courses(past, History::sizes),
+                        point -> point.dbBytes() > 0 ? point.dbBytes() : Past.Point.NOT_READ,
+                        Chart.Unit.BYTES,
+                        now));
+        return new History(
+                Chart.Window.of(recent, now).map(window -> lanes(recent, window)).stream()
+                        .toList(),
+                charts.flatMap(Optional::stream).toList(),
+                past.events().reversed().stream()
+                        .limit(MOST_EVENTS)
+                        .map(event -> new Event(when(event.at(), now), event.text()))
+                        .toList());
+    }
+
+    private static String when(Instant at, Instant now) {
+        return at.plus(Duration.ofHours(20)).isBefore(now) ? Utc.day(at) : Utc.clock(at);
+    }
+
+    /// The few old points, then the many recent ones.
+    private static List<Past.Point> sizes(Past.Course course) {
+        var recentFrom = course.recent().isEmpty()
+                ? Long.MAX_VALUE
+                : course.recent().getFirst().second();
+        return Stream.concat(
+                        course.sizes().stream().filter(point -> point.second() < recentFrom), course.recent().stream())
+                .toList();
+    }
+
+    private static SortedMap<String, List<Past.Point>> courses(
+            Past past, Function<Past.Course, List<Past.Point>> points) {
+        var courses = new TreeMap<String, List<Past.Point>>();
+        past.members().forEach((host, course) -> courses.put(host.value(), points.apply(course)));
+        return courses;
+    }
+
+    private static Lanes lanes(SortedMap<String, List<Past.Point>> members, Chart.Window window) {
+        var description = members.entrySet().stream()
+                .map(member -> member.getKey() + " was up in "
+                        + member.getValue().stream().filter(Past.Point::up).count() + " of "
+                        + Words.count(member.getValue().size(), "reading") + ".")
+                .collect(Collectors.joining(" "));
+        return new Lanes(
+                members.entrySet().stream()
+                        .map(member -> new Lanes.Track(member.getKey(), bars(member.getValue(), window)))
+                        .toList(),
+                window.ticks(),
+                description);
+    }
+
+    /// A reading holds until the next. Outages are drawn last, since they may be widened over their neighbors.
+    private static List<Lanes.Bar> bars(List<Past.Point> points, Chart.Window window) {
+        var up = new ArrayList<Lanes.Bar>();
+        var down = new ArrayList<Lanes.Bar>();
+        var from = 0;
+        for (var to = 1; to <= points.size(); to++) {
+            var first = points.get(from);
+            if (to == points.size() || !word(points.get(to)).equals(word(first))) {
+                var begin = window.share(first.second());
+                var end = to == points.size() ? 1 : window.share(points.get(to).second());
+                var labels = List.of(word(first) + " from " + Utc.clock(first.at()), word(first));
+                if (first.up()) {
+                    up.add(Lanes.Bar.of(begin, end, first.leader() ? "lead" : Badge.GOOD, labels));
+                } else {
+                    down.add(Lanes.Bar.of(Math.min(begin, end - NARROWEST), end, Badge.BAD, labels));
+                }
+                from = to;
+            }
+        }
+        up.addAll(down);
+        return up;
+    }
+
+    private static String word(Past.Point point) {
+        return !point.up() ? "down" : point.leader() ? "leader" : "up";
+    }
+}

@@ -1,0 +1,84 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.picture.Paint;
+import dev.quorate.core.picture.QuorumPicture;
+import dev.quorate.core.run.Entry;
+import java.util.List;
+import java.util.Locale;
+
+/// Bars over time, for the template `lanes`. Positions are percentages, so the bars stretch and their words do not.
+///
+/// - `description`: the same for a screen reader
+record Lanes(List<Track> tracks, List<Tick> ticks, String description) {
+
+    /// The letters that fit into a whole bar: on a phone, and from the width at which the style sheet shows `wide`.
+    private static final int NARROW = 42;
+
+    private static final int WIDE = 115;
+
+    record Track(String name, List<Bar> bars) {}
+
+    /// `narrow`, `wide`: the longest of its labels that fits there; empty if none does.
+    record Bar(String x, String width, String tone, String title, String narrow, String wide) {
+
+        /// `from` and `to` are shares of the whole, from 0 to 1.
+        static Bar of(double from, double to, String tone, List<String> labels) {
+            return new Bar(
+                    percent(from),
+                    percent(to - from),
+                    tone,
+                    labels.getFirst(),
+                    fitting(labels, (to - from) * NARROW),
+                    fitting(labels, (to - from) * WIDE));
+        }
+
+        private static String fitting(List<String> labels, double letters) {
+            return labels.stream()
+                    .filter(label -> label.length() + 0.5 <= letters)
+                    .findFirst()
+                    .orElse("");
+        }
+    }
+
+    /// `anchor` is SVG's `text-anchor`.
+    record Tick(String x, String label, String anchor) {
+        static Tick of(double at, String label) {
+            return new Tick(percent(at), label, at <= 0 ? "start" : at >= 1 ? "end" : "middle");
+        }
+    }
+
+    /// The lanes of the picture that a chat gets at the end of a run.
+    static Lanes of(List<Entry> run) {
+        var sketch = QuorumPicture.sketch(run);
+        return new Lanes(
+                sketch.lanes().stream()
+                        .map(lane -> new Track(
+                                lane.name(),
+                                lane.stretches().stream()
+                                        .map(one -> Bar.of(
+                                                sketch.share(one.from()),
+                                                sketch.share(one.to()),
+                                                tone(one.paint()),
+                                                one.labels()))
+                                        .toList()))
+                        .toList(),
+                sketch.ticks().stream()
+                        .map(tick -> Tick.of(sketch.share(tick.x()), tick.label()))
+                        .toList(),
+                sketch.altText());
+    }
+
+    private static String tone(Paint paint) {
+        return switch (paint) {
+            case GOOD -> Badge.GOOD;
+            case WARNING, CHECKERED -> Badge.WARN;
+            case BAD -> Badge.BAD;
+            case PHASE, STRIPED -> Badge.BUSY;
+            case DOTTED, EMPTY -> Badge.IDLE;
+        };
+    }
+
+    private static String percent(double share) {
+        return String.format(Locale.ROOT, "%.2f%%", 100 * Math.clamp(share, 0, 1));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.run.RunId;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// An address on our own site. Parameters without a value are left out.
+record Link(String path, Map<String, String> parameters) {
+
+    static final String CLUSTERS = "/clusters/";
+    static final String RECORD = "/record";
+
+    Link {
+        parameters = Map.copyOf(parameters);
+    }
+
+    static Link to(String path) {
+        return new Link(path, Map.of());
+    }
+
+    static String to(ClusterName cluster) {
+        return CLUSTERS + cluster;
+    }
+
+    static String to(RunId run) {
+        return PageAddress.RUNS + run;
+    }
+
+    Link with(String name, Object value) {
+        var more = new HashMap<>(parameters);
+        more.put(name, value.toString());
+        return new Link(path, more);
+    }
+
+    @Override
+    public String toString() {
+        var query = parameters.entrySet().stream()
+                .filter(one -> !one.getValue().isEmpty())
+                .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue(), StandardCharsets.UTF_8))
+                .sorted()
+                .collect(Collectors.joining("&"));
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Figures;
+import java.util.Comparator;
+import java.util.List;
+
+/// One member. Without a current member list, one configured endpoint. A figure that was not read is empty.
+///
+/// - `why`: why it does not serve
+record MemberRow(Badge badge, String where, String name, String role, String version, String database, String why) {
+
+    static List<MemberRow> of(ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear clear
+                ? clear.members().stream()
+                        .sorted(Comparator.comparing(Member::endpoint))
+                        .map(member -> of(seen, clear, member))
+                        .toList()
+                : seen.endpoints().stream().map(view -> of(seen, view)).toList();
+    }
+
+    private static MemberRow of(ClusterState seen, ClusterHealth.Clear clear, Member member) {
+        var why = clear.health().get(member.id()) instanceof ClusterHealth.Down down ? down.why() : "";
+        var answer = seen.answeringAs(member.id());
+        return new MemberRow(
+                clear.healthy(member)
+                        ? new Badge(member.learner() ? Badge.BUSY : Badge.GOOD, "up")
+                        : new Badge(Badge.BAD, "down"),
+                member.endpoint(),
+                member.name(),
+                member.learner() ? "learner" : member.id().equals(clear.leader()) ? "leader" : "voter",
+                answer.map(view -> view.status().version().toString()).orElse(""),
+                answer.map(view -> database(seen, view)).orElse(""),
+                why);
+    }
+
+    private static MemberRow of(ClusterState seen, EndpointView view) {
+        var where = view.endpoint().brief();
+        return switch (view) {
+            case EndpointView.Answered answer ->
+                new MemberRow(
+                        new Badge(Badge.WARN, "answers"),
+                        where,
+                        "",
+                        "",
+                        answer.status().version().toString(),
+                        database(seen, answer),
+                        answer.reading() instanceof EndpointView.NotCurrent(var why, _) ? why : "");
+            case EndpointView.Silent silent ->
+                new MemberRow(
+                        silent.kind() == EndpointView.Silence.REFUSED
+                                ? new Badge(Badge.BAD, "down")
+                                : new Badge(Badge.IDLE, "unknown"),
+                        where,
+                        "",
+                        "",
+                        "",
+                        "",
+                        silent.why());
+        };
+    }
+
+    private static String database(ClusterState seen, EndpointView.Answered view) {
+        var quota = seen.exam().of(view.endpoint()).flatMap(Vitals::quota).map(bytes -> " of " + Figures.bytes(bytes));
+        return view.status().dbBytes() > 0 ? Figures.bytes(view.status().dbBytes()) + quota.orElse("") : "";
+    }
+}

@@ -1,0 +1,134 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.approval.Vote;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.layout.Headline;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The runs of the record in one line each. A run that is over never changes, so it is read once.
+final class RunIndex {
+
+    /// Runs beyond these are read each time.
+    private static final int MOST_KEPT = 50_000;
+
+    private static final int LONGEST_REASON = 500;
+
+    /// Its texts are veiled already, or a search could spell out what the page hides.
+    record Run(
+            RunId id,
+            ClusterName cluster,
+            Instant at,
+            RunState state,
+            Badge badge,
+            String title,
+            String asker,
+            String approvers,
+            String reason) {
+        String href() {
+            return Link.to(id);
+        }
+
+        String time() {
+            return Utc.day(at);
+        }
+
+        String searched() {
+            return String.join(
+                    " ", id.value(), cluster.value(), time(), badge.label(), title, asker, approvers, reason);
+        }
+    }
+
+    /// - `left`: how many of the oldest runs were not looked at
+    /// - `unreadable`: whether a run was left out because it is damaged, or from a newer version
+    record Found(List<Run> runs, int left, boolean unreadable) {}
+
+    private final Journal journal;
+    private final Veil veil;
+    private final Clock clock;
+    private final Map<RunId, Run> over = new ConcurrentHashMap<>();
+
+    RunIndex(Journal journal, Veil veil, Clock clock) {
+        this.journal = journal;
+        this.veil = veil;
+        this.clock = clock;
+    }
+
+    /// The newest first.
+    List<RunId> ids(Optional<ClusterName> cluster) {
+        return cluster.map(journal::runs).orElseGet(journal::runs);
+    }
+
+    /// Goes through `ids` until it has `most` runs that are wanted, or the time is over.
+    Found find(List<RunId> ids, Predicate<Run> wanted, int most, Duration time) {
+        var deadline = clock.elapsed().plus(time);
+        var found = new ArrayList<Run>();
+        var unreadable = false;
+        var at = 0;
+        for (; at < ids.size() && clock.elapsed().compareTo(deadline) <= 0; at++) {
+            var run = run(ids.get(at));
+            unreadable |= run.isEmpty();
+            if (run.filter(wanted).isPresent()) {
+                if (found.size() == most) {
+                    break;
+                }
+                found.add(run.get());
+            }
+        }
+        return new Found(found, ids.size() - at, unreadable);
+    }
+
+    private Optional<Run> run(RunId id) {
+        var known = over.get(id);
+        if (known != null) {
+            return Optional.of(known);
+        }
+        try {
+            var run = Optional.of(journal.entries(id))
+                    .filter(entries -> !entries.isEmpty())
+                    .map(this::line);
+            run.filter(read -> read.state().over() && over.size() < MOST_KEPT).ifPresent(read -> over.put(id, read));
+            return run;
+        } catch (Journal.JournalException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Run line(List<Entry> entries) {
+        var run = Progress.of(entries);
+        var ask = run.request().plan().ask();
+        var title = run.request().plan().title().replaceFirst(Pattern.quote(" in " + ask.cluster()) + "$", "");
+        var approvers = run.votes().stream().filter(Vote.Yes.class::isInstance).map(Vote::speaker);
+        var reason = ask.reason()
+                .or(() -> run.votes().stream()
+                        .flatMap(vote -> vote instanceof Vote.Yes yes ? yes.reason().stream() : Stream.empty())
+                        .findFirst());
+        return new Run(
+                run.run(),
+                ask.cluster(),
+                entries.getFirst().at(),
+                run.state(),
+                Badge.of(run),
+                veil.apply(Headline.capital(title)),
+                run.request().asker(),
+                approvers.collect(Collectors.joining(", ")),
+                Escaped.cut(veil.apply(reason.orElse("")), LONGEST_REASON));
+    }
+}

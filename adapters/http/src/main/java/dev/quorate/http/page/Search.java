@@ -1,0 +1,31 @@
+package dev.quorate.http.page;
+
+import dev.quorate.http.Call;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// What somebody typed into a search field. Every word must occur, in any case.
+record Search(String text) {
+
+    private static final int LONGEST = 200;
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
+
+    static Search of(Call call) {
+        var text = call.query("q").orElse("").strip();
+        return new Search(text.substring(0, Math.min(LONGEST, text.length())));
+    }
+
+    static Optional<Integer> number(Call call, String name) {
+        return call.query(name).filter(digits -> digits.matches("[0-9]{1,9}")).map(Integer::valueOf);
+    }
+
+    boolean isEmpty() {
+        return text.isEmpty();
+    }
+
+    boolean matches(String searched) {
+        return BLANKS.splitAsStream(text.toLowerCase(Locale.ROOT))
+                .allMatch(searched.toLowerCase(Locale.ROOT)::contains);
+    }
+}

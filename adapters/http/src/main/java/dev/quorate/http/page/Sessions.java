@@ -1,0 +1,130 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Entrance;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.People.Account;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/// The links that were given out, and the sessions that they became. They survive a reload and end with the process.
+public final class Sessions {
+
+    static final Duration LONGEST = Duration.ofDays(7);
+    static final Duration LONGEST_IDLE = Duration.ofHours(12);
+
+    /// Of links, and of sessions. A further one ends the person's oldest.
+    static final int MOST_PER_PERSON = 20;
+
+    private static final int SECRET_BYTES = 20;
+
+    /// This account asked in this room.
+    record Grant(Account account, String room) {}
+
+    record Pass(String person, Set<Grant> grants, Instant ends, Instant used) {
+        private boolean isOver(Instant now) {
+            return !now.isBefore(ends) || !now.isBefore(used.plus(LONGEST_IDLE));
+        }
+    }
+
+    private final Clock clock;
+    private final SecureRandom random = new SecureRandom();
+
+    // Both are keyed by the secret's hash, so that the time of a lookup tells nothing about a secret.
+    private final SequencedMap<String, Pass> tickets = new LinkedHashMap<>();
+    private final SequencedMap<String, Pass> sessions = new LinkedHashMap<>();
+
+    public Sessions(Clock clock) {
+        this.clock = clock;
+    }
+
+    /// Returns the secret of a new link.
+    synchronized String ticket(String person, Grant grant) {
+        var now = clock.now();
+        return keep(tickets, new Pass(person, Set.of(grant), now.plus(Entrance.VALID), now));
+    }
+
+    /// Does not use the ticket up.
+    synchronized Optional<Pass> holderOf(String ticket) {
+        return valid(tickets, ticket);
+    }
+
+    /// Uses the ticket up, and returns the secret of a new session. It replaces the browser's session. If that was the
+    /// same person's, its rooms are kept, and so is its end: asking in one room does not prolong another.
+    synchronized Optional<String> redeem(String ticket, Optional<String> session) {
+        return valid(tickets, ticket).map(fresh -> {
+            tickets.remove(hash(ticket));
+            var earlier = session.flatMap(secret -> valid(sessions, secret))
+                    .filter(old -> old.person().equals(fresh.person())
+                            && !fresh.grants().containsAll(old.grants()));
+            session.ifPresent(this::end);
+            var grants = new HashSet<>(fresh.grants());
+            earlier.ifPresent(old -> grants.addAll(old.grants()));
+            var now = clock.now();
+            return keep(
+                    sessions,
+                    new Pass(
+                            fresh.person(),
+                            Set.copyOf(grants),
+                            earlier.map(Pass::ends).orElse(now.plus(LONGEST)),
+                            now));
+        });
+    }
+
+    synchronized Optional<Pass> use(String session) {
+        var found = valid(sessions, session);
+        found.ifPresent(pass ->
+                sessions.putLast(hash(session), new Pass(pass.person(), pass.grants(), pass.ends(), clock.now())));
+        return found;
+    }
+
+    synchronized void end(String session) {
+        sessions.remove(hash(session));
+    }
+
+    /// Ends every link and session with an account that is not its person's any more.
+    synchronized void keepOnly(People people) {
+        for (var passes : List.of(tickets, sessions)) {
+            passes.values()
+                    .removeIf(pass -> !pass.grants().stream()
+                            .allMatch(grant -> people.whois(grant.account())
+                                    .map(Person::name)
+                                    .equals(Optional.of(pass.person()))));
+        }
+    }
+
+    private Optional<Pass> valid(Map<String, Pass> passes, String secret) {
+        return Optional.ofNullable(passes.get(hash(secret))).filter(pass -> !pass.isOver(clock.now()));
+    }
+
+    private String keep(SequencedMap<String, Pass> passes, Pass pass) {
+        passes.values().removeIf(old -> old.isOver(clock.now()));
+        var own = passes.entrySet().stream()
+                .filter(entry -> entry.getValue().person().equals(pass.person()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (own.size() >= MOST_PER_PERSON) {
+            passes.remove(own.getFirst());
+        }
+        var bytes = new byte[SECRET_BYTES];
+        random.nextBytes(bytes);
+        var secret = HexFormat.of().formatHex(bytes);
+        passes.put(hash(secret), pass);
+        return secret;
+    }
+
+    private static String hash(String secret) {
+        return Fingerprint.sha256(secret);
+    }
+}

@@ -1,0 +1,288 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.layout.Headline;
+import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Entrance;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.People;
+import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.watch.Board;
+import dev.quorate.http.Call;
+import dev.quorate.http.OwnNames;
+import dev.quorate.http.Reply;
+import dev.quorate.http.Routes;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The routes of the page. Each one that shows anything goes through `inside`.
+public final class Site {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Site.class);
+    private static final Duration WATCH = Duration.ofSeconds(10);
+    private static final Duration RUN = Duration.ofSeconds(3);
+    private static final int RUNS_OF_A_CLUSTER = 5;
+    private static final int LONGEST_FORM = 200;
+
+    /// Pages share the store and the processor with the runs, which matter more.
+    private static final int AT_ONCE = 4;
+
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(3);
+
+    /// What the configuration says.
+    public record Settings(PageAddress address, People people, List<Inventory> clusters, Optional<ProxyLogin> proxy) {
+        public Settings {
+            clusters = List.copyOf(clusters);
+        }
+    }
+
+    /// What the pages are made from.
+    public record Sources(Board board, Journal journal, RunTexts texts, Redaction redaction, Clock clock) {}
+
+    /// A page that only says something.
+    record Message(String title, List<Words> lines) {}
+
+    private interface Page {
+        Reply of(Call call, Viewer viewer);
+    }
+
+    private final Sources sources;
+    private final OwnNames names;
+    private final Gate gate;
+    private final Veil veil;
+    private final Templates templates;
+    private final RunIndex index;
+    private final Semaphore places = new Semaphore(AT_ONCE, true);
+
+    /// Ends the sessions of people whom these settings do not have any more.
+    public Site(Settings settings, Sources sources, Sessions sessions) {
+        this.sources = sources;
+        names = new OwnNames(List.of(URI.create(settings.address().base()).getHost()));
+        gate = new Gate(settings, sessions);
+        veil = new Veil(sources.redaction());
+        templates = new Templates(veil);
+        index = new RunIndex(sources.journal(), veil, sources.clock());
+    }
+
+    public Entrance entrance() {
+        return gate;
+    }
+
+    public Routes routes() {
+        return templates
+                .files()
+                .get("/", inside(this::overview))
+                .get(Link.CLUSTERS + "*", inside(this::cluster))
+                .get(PageAddress.RUNS + "*", inside(this::run))
+                .get(Link.RECORD, inside(this::record))
+                .get(RecordPage.CSV, inside(this::csv))
+                .get(Gate.LOGIN, named(this::welcome))
+                .post(Gate.LOGIN, named(this::signIn))
+                .post("/logout", named(call -> Gate.isFromOwnPage(call) ? gate.signOut(call) : forged()));
+    }
+
+    /// For a bot that does not lead. Its page keeps refreshing, so that a wall comes back by itself.
+    public static Routes standingBy() {
+        var templates = new Templates(new Veil(new Redaction()));
+        Routes.Answer away = call -> retrying(
+                templates,
+                call,
+                "This bot is not the active one",
+                "It is starting, reloading or on standby. Only the active bot shows the clusters.");
+        return Stream.of("/", Link.CLUSTERS + "*", PageAddress.RUNS + "*", Link.RECORD, RecordPage.CSV, Gate.LOGIN)
+                .map(path -> Routes.NONE.get(path, away))
+                .reduce(templates.files().post(Gate.LOGIN, away), Routes::and);
+    }
+
+    /// The listener checks the name only on loopback. Behind a proxy, a rebound name could also bring its header.
+    private Routes.Answer named(Routes.Answer answer) {
+        return call -> names.include(call.host()) ? answer.to(call) : OwnNames.refusal();
+    }
+
+    private Routes.Answer inside(Page page) {
+        return named(call ->
+                gate.viewer(call).map(viewer -> inTurn(page, call, viewer)).orElseGet(() -> outside(call)));
+    }
+
+    private Reply inTurn(Page page, Call call, Viewer viewer) {
+        try {
+            if (places.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                try {
+                    return page.of(call, viewer);
+                } finally {
+                    places.release();
+                }
+            }
+        } catch (Journal.JournalException e) {
+            LOG.warn("a page could not read the record: {}", e.getMessage());
+            return retrying(
+                    templates,
+                    call,
+                    "I cannot read my record",
+                    "My own database (not etcd's) failed. My log says why.");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return retrying(templates, call, "I am busy", "Too many pages are being asked for at once.");
+    }
+
+    private Reply outside(Call call) {
+        return gate.proxyLogin(call)
+                .map(login -> message(
+                        403,
+                        "I do not know you",
+                        "Your proxy has signed you in as " + login + ". My configuration has no such person.",
+                        "Ask whoever runs me to add you."))
+                .orElseGet(() -> gate.remembering(
+                        call,
+                        message(
+                                403,
+                                "Sign in from your chat",
+                                "Say `page` to me in your cluster's room. I answer with a link that only you see.")));
+    }
+
+    private Reply welcome(Call call) {
+        var ticket = call.query(Gate.TICKET).orElse("");
+        return gate.holderOf(ticket)
+                .map(person -> templates.render(
+                        200, "login", Frame.outside("Sign in"), Map.of("person", person, "ticket", ticket)))
+                .orElseGet(this::spent);
+    }
+
+    private Reply signIn(Call call) throws IOException {
+        if (!Gate.isFromOwnPage(call)) {
+            return forged();
+        }
+        return call.body(LONGEST_FORM)
+                .flatMap(form -> Call.field(new String(form, StandardCharsets.UTF_8), Gate.TICKET))
+                .flatMap(ticket -> gate.signIn(call, ticket))
+                .orElseGet(this::spent);
+    }
+
+    private Reply spent() {
+        return message(
+                403,
+                "This link does not work any more",
+                "A link works once, within " + Entrance.VALID.toMinutes() + " minutes.",
+                "For a new one, say `page` in your cluster's room.");
+    }
+
+    private Reply forged() {
+        return message(403, "I did nothing", "Another web site has sent you here.");
+    }
+
+    private Reply overview(Call call, Viewer viewer) {
+        var now = sources.clock().now();
+        var page = OverviewPage.of(sources.board(), viewer, call, now);
+        return templates.render(
+                200, "overview", Frame.of(page.title(), viewer, now).live(WATCH, page.self(), call), page);
+    }
+
+    private Reply cluster(Call call, Viewer viewer) {
+        return viewer.cluster(call.lastSegment())
+                .flatMap(sources.board()::cluster)
+                .map(view -> {
+                    var name = view.inventory().name();
+                    var runs = index.find(index.ids(Optional.of(name)), _ -> true, RUNS_OF_A_CLUSTER, LONGEST_WAIT);
+                    var now = sources.clock().now();
+                    var frame = Frame.of(name + ": " + view.state().word(), viewer, now)
+                            .live(WATCH, Link.to(Link.to(name)), call);
+                    return templates.render(200, "cluster", frame, ClusterPage.of(view, runs.runs(), now));
+                })
+                .orElseGet(() -> missing("cluster", viewer));
+    }
+
+    private Reply run(Call call, Viewer viewer) {
+        var entries = call.lastSegment().matches("[A-Za-z0-9-]{1,64}")
+                ? sources.journal().entries(new RunId(call.lastSegment()))
+                : List.<Entry>of();
+        var cluster = entries.isEmpty()
+                ? null
+                : viewer.clusters()
+                        .get(Progress.of(entries.subList(0, 1))
+                                .request()
+                                .plan()
+                                .ask()
+                                .cluster());
+        if (cluster == null) {
+            return missing("run", viewer);
+        }
+        var file = "run-" + call.lastSegment();
+        return switch (call.query("export").orElse("")) {
+            case "md" -> download(file + ".md", "text/markdown", sources.texts().markdown(entries, veil));
+            case "html" -> download(file + ".html", "text/html", sources.texts().html(entries, veil));
+            default -> {
+                var page = RunPage.of(entries, cluster, sources.texts(), veil);
+                var frame = Frame.of(
+                        Headline.capital(page.badge().label()) + ": " + page.title(),
+                        viewer,
+                        sources.clock().now());
+                yield templates.render(
+                        200, "run", page.over() ? frame : frame.live(RUN, Link.to(page.href()), call), page);
+            }
+        };
+    }
+
+    private Reply record(Call call, Viewer viewer) {
+        return templates.render(
+                200, "record", Frame.of("Record", viewer, sources.clock().now()), RecordPage.of(index, viewer, call));
+    }
+
+    private Reply csv(Call call, Viewer viewer) {
+        return RecordPage.csv(index, viewer, call)
+                .map(table -> download("record.csv", "text/csv", table))
+                .orElseGet(() -> message(
+                        503,
+                        "The record is long",
+                        "I have not read all of it yet. Load this page again, or export one cluster."));
+    }
+
+    private static Reply download(String file, String type, String content) {
+        return Reply.of(200, type, content).with("Content-Disposition", "attachment; filename=\"" + file + "\"");
+    }
+
+    /// The same answer whether it does not exist or is somebody else's.
+    private Reply missing(String thing, Viewer viewer) {
+        var message = new Message(
+                "Your rooms have no such " + thing,
+                List.of(Words.of(
+                        viewer.hasSession()
+                                ? "If it belongs to another room, say `page` there and open that link in this browser."
+                                : "If it belongs to another room, ask whoever runs me for that room.")));
+        return templates.render(
+                404,
+                "message",
+                Frame.of(message.title(), viewer, sources.clock().now()),
+                message);
+    }
+
+    private Reply message(int status, String title, String... lines) {
+        return templates.render(
+                status,
+                "message",
+                Frame.outside(title),
+                new Message(title, Stream.of(lines).map(Words::of).toList()));
+    }
+
+    private static Reply retrying(Templates templates, Call call, String title, String line) {
+        return templates.render(
+                503,
+                "message",
+                Frame.outside(title).live(WATCH, Link.to("/"), call),
+                new Message(title, List.of(Words.of(line))));
+    }
+}

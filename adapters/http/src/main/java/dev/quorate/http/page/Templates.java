@@ -1,0 +1,66 @@
+package dev.quorate.http.page;
+
+import com.samskivert.mustache.Escapers;
+import com.samskivert.mustache.Mustache;
+import com.samskivert.mustache.Template;
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.http.Reply;
+import dev.quorate.http.Routes;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// Fills the templates beside this class. Every value passes the veil and is escaped here, so no page can forget it.
+final class Templates {
+
+    private static final List<String> PAGES = List.of("overview", "cluster", "run", "record", "login", "message");
+    private static final String POLICY =
+            "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none';"
+                    + " frame-ancestors 'none'";
+
+    private final Map<String, Template> compiled;
+    private final String style = resource("style.css");
+    private final String styleVersion = Fingerprint.sha256(style).substring(0, 8);
+    private final String icon = resource("icon.svg");
+
+    Templates(Veil veil) {
+        var compiler = Mustache.compiler()
+                .emptyStringIsFalse(true)
+                .withEscaper(text -> Escapers.HTML.escape(Escaped.forChat(veil.apply(text))));
+        compiled = PAGES.stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        page -> page,
+                        page -> compiler.withLoader(
+                                        part -> new StringReader(resource((part.equals("page") ? page : part) + ".html")
+                                                .strip()))
+                                .compile(resource("frame.html"))));
+    }
+
+    Reply render(int status, String template, Frame frame, Object page) {
+        var html = Objects.requireNonNull(compiled.get(template))
+                .execute(Map.of("frame", frame, "page", page, "styleVersion", styleVersion));
+        return Reply.of(status, "text/html", html).with("Content-Security-Policy", POLICY);
+    }
+
+    /// What browsers may keep. It is the same for everybody.
+    Routes files() {
+        var kept = "max-age=86400";
+        return Routes.NONE
+                .get("/style.css", _ -> Reply.of(200, "text/css", style).with("Cache-Control", kept))
+                .get("/icon.svg", _ -> Reply.of(200, "image/svg+xml", icon).with("Cache-Control", kept));
+    }
+
+    private static String resource(String name) {
+        try (var file = Objects.requireNonNull(Templates.class.getResourceAsStream(name), name)) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

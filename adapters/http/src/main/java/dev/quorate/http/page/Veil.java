@@ -1,0 +1,25 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.redaction.Redaction;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/// Takes secrets and units' environments out of a text. The record keeps what etcd logs at its start and what people
+/// type, and a page hangs on a wall.
+record Veil(Redaction redaction) implements UnaryOperator<String> {
+
+    /// `NAME=`, but not the `CN=` of a certificate, and etcd's JSON for the same. Nothing marks the end of a value, so
+    /// the rest of the line goes with it.
+    private static final Pattern VARIABLE = Pattern.compile(
+            "((?<![\\w-])(?:[A-Z][A-Z0-9_]{2,200}+|[a-z]{2,5}_proxy)=|\"(?:variable|environment)-value\\\\?\":)[^\\n"
+                    + "]*+");
+
+    @Override
+    public String apply(String text) {
+        return redaction.hideButHashes(withoutVariables(text));
+    }
+
+    static String withoutVariables(String text) {
+        return VARIABLE.matcher(text).replaceAll("$1[not shown]");
+    }
+}

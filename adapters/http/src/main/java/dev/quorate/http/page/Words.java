@@ -1,0 +1,47 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.layout.Line;
+import dev.quorate.core.layout.Symbols;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+
+/// A line whose commands and stressed parts are marked, for the template `words`.
+record Words(List<Part> parts) {
+
+    record Part(String text, boolean code, boolean bold) {}
+
+    /// Takes what stands between backticks as a command.
+    static Words of(String text) {
+        return of(Line.of("").andMarked(text.replace('\n', ' ')));
+    }
+
+    /// Leaves out the symbols of a chat, because the page draws its own.
+    static Words of(Line line) {
+        var veiled = Veil.withoutVariables(line.plain());
+        return new Words((veiled.equals(line.plain()) ? line : Line.of(veiled))
+                .spans().stream()
+                        .map(span -> new Part(
+                                Symbols.plain(span.text()),
+                                span.style() == Line.Style.CODE,
+                                span.style() == Line.Style.BOLD))
+                        .toList());
+    }
+
+    static String count(long count, String thing) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, thing, count == 1 ? "" : "s");
+    }
+
+    /// `40 s`, `12 min`, `5 h`, `3 days`.
+    static String span(Instant from, Instant to) {
+        var time = Duration.between(from, to);
+        if (time.toMinutes() < 2) {
+            return Math.max(0, time.toSeconds()) + " s";
+        }
+        if (time.toHours() < 2) {
+            return time.toMinutes() + " min";
+        }
+        return time.toDays() < 2 ? time.toHours() + " h" : count(time.toDays(), "day");
+    }
+}

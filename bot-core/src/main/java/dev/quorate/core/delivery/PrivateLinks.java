@@ -1,0 +1,40 @@
+package dev.quorate.core.delivery;
+
+import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.run.Place;
+import java.util.Optional;
+
+/// Sends a secret link to one person. It is tried once, because a retry would have to store it.
+record PrivateLinks<M>(ChatClient<M> client, Rendering<M> rendering, Dialect dialect) {
+
+    private static final String AGAIN = "Say `page` again in a minute.";
+
+    /// Returns what is left to tell at the place.
+    Optional<Notice> send(Place place, String words, Sheet.Link link) {
+        var asked = dialect.asked(place).orElseThrow();
+        return switch (client.confide(place.channel(), asked.user(), asked.cardIn(), rendering.words(words, link))) {
+            case Result.Done<ChatClient.Privately>(var where) ->
+                switch (where) {
+                    case IN_THE_CHANNEL -> Optional.empty();
+                    case IN_A_DIRECT_MESSAGE ->
+                        Optional.of(
+                                new Notice.Answered("I sent you the link in a direct message.", Notice.Audience.ASKER));
+                };
+            case Result.Refused<ChatClient.Privately> no ->
+                failed(
+                        "refused a private message to you (" + no.error() + ").",
+                        "Allow direct messages from me, then say `page` again.");
+            case Result.Later<ChatClient.Privately> _ -> failed("limits my messages.", AGAIN);
+            case Result.Unreached<ChatClient.Privately> _, Result.Unknown<ChatClient.Privately> _ ->
+                failed("did not answer.", AGAIN);
+        };
+    }
+
+    private Optional<Notice> failed(String why, String instead) {
+        return Optional.of(new Notice.Refused(
+                new Refusal("I could not give you the link.", dialect.name() + " " + why, instead),
+                Notice.Audience.ASKER));
+    }
+}

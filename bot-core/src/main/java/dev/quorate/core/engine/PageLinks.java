@@ -1,0 +1,66 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.layout.Sheet;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.port.Entrance;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import java.util.Optional;
+
+/// Answers `page`. Speaking in a room proves that it is the person's room, so the link opens that room's clusters.
+final class PageLinks {
+
+    private final Rooms rooms;
+    private final People people;
+    private final ApproverCheck accounts;
+    private final Notifier notifier;
+    private volatile Optional<Entrance> entrance = Optional.empty();
+
+    PageLinks(Rooms rooms, People people, ApproverCheck accounts, Notifier notifier) {
+        this.rooms = rooms;
+        this.people = people;
+        this.accounts = accounts;
+        this.notifier = notifier;
+    }
+
+    void leadTo(Entrance page) {
+        entrance = Optional.of(page);
+    }
+
+    void answer(Incoming incoming) {
+        var reply = objection(incoming).<Notice>map(Notice.Refused::new).or(() -> sent(incoming));
+        reply.ifPresent(notice -> notifier.tell(incoming.place(), notice));
+    }
+
+    private Optional<Refusal> objection(Incoming incoming) {
+        if (people.whois(incoming.account()).isEmpty()) {
+            return Optional.of(UnknownAccounts.refusal(incoming.account()));
+        }
+        if (entrance.isEmpty()) {
+            return no(
+                    "My web page is off.",
+                    "Whoever runs me can switch it on with `http.listen`. Beyond loopback it also needs `http.url`.");
+        }
+        if (rooms.boundTo(incoming.place().room()).isEmpty()) {
+            return no(
+                    "A link opens the clusters of the room in which you ask for it. No cluster is bound to this room.",
+                    "Say `page` in a cluster's room. Only you will see the link.");
+        }
+        return accounts.refusalForAsker(incoming.account(), incoming.place());
+    }
+
+    /// Returns what is left to say where the person asked.
+    private Optional<Notice> sent(Incoming incoming) {
+        var url =
+                entrance.orElseThrow().link(incoming.account(), incoming.place().room());
+        var words = "This link shows you the clusters of this room. It works once, within " + Entrance.VALID.toMinutes()
+                + " minutes. Do not pass it on.";
+        return notifier.chatAt(incoming.place())
+                .flatMap(chat -> chat.confide(incoming.place(), words, new Sheet.Link("Open the page", url)));
+    }
+
+    private static Optional<Refusal> no(String why, String instead) {
+        return Optional.of(new Refusal("I made no link.", why, instead));
+    }
+}

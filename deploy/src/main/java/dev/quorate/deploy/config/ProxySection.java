@@ -1,0 +1,80 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.http.page.ProxyLogin;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Reads `http.proxy`.
+final class ProxySection {
+
+    private static final String HEADER = "X-Forwarded-User";
+    private static final String FROM = "[10.0.0.5]";
+    private static final String ROOMS = "{\"console:ops\": [etcd-oncall]}";
+    private static final String LOGINS = "{alice@example.com: alice}";
+
+    private ProxySection() {}
+
+    static ProxyLogin read(YamlField field, RoomNames names, Supplier<ConfiguredPeople> people) {
+        var section = field.section(List.of("header", "from", "rooms", "logins"));
+        return new ProxyLogin(
+                header(section.need("header", HEADER)),
+                section.need("from", FROM).items(FROM).stream()
+                        .map(ProxySection::address)
+                        .collect(Collectors.toSet()),
+                section.read("logins", at -> logins(at, people.get()), Map.of()),
+                rooms(section.need("rooms", ROOMS), names, people.get()));
+    }
+
+    private static String header(YamlField field) {
+        var name = field.text(HEADER);
+        if (!name.matches("[A-Za-z][A-Za-z0-9_-]{0,99}")) {
+            throw field.wrong("not the name of a header; write one such as " + HEADER);
+        }
+        return name;
+    }
+
+    private static InetAddress address(YamlField field) {
+        var address = HttpSection.address(field, field.text(FROM));
+        if (address.isAnyLocalAddress()) {
+            throw field.wrong("no request comes from this address; write the proxy's own, such as " + FROM);
+        }
+        return address;
+    }
+
+    private static Map<String, String> logins(YamlField field, ConfiguredPeople people) {
+        var logins = new HashMap<String, String>();
+        field.section(LOGINS).values().forEach((login, at) -> {
+            var person = at.text("a name under people");
+            if (people.named(person).isEmpty()) {
+                at.note("there is no such person under people; remove this login, or add the person");
+            }
+            logins.put(login, person);
+        });
+        if (logins.isEmpty()) {
+            throw field.wrong("there is no login; write " + LOGINS + ", or remove the key");
+        }
+        return logins;
+    }
+
+    private static Map<String, Set<String>> rooms(YamlField field, RoomNames names, ConfiguredPeople people) {
+        var rooms = new HashMap<String, Set<String>>();
+        field.section(ROOMS).values().forEach((room, at) -> {
+            names.check(room, at);
+            var groups = Set.copyOf(at.texts("[etcd-oncall]"));
+            if (people.countIn(groups) == 0) {
+                at.note("nobody under people is in these groups; write a group that people have");
+            }
+            rooms.put(room, groups);
+        });
+        if (rooms.isEmpty()) {
+            throw field.wrong("there is no room; write " + ROOMS);
+        }
+        return rooms;
+    }
+}

@@ -1,0 +1,255 @@
+package dev.quorate.deploy.page;
+
+import static dev.quorate.deploy.page.PageStage.OPS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.port.People;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.watch.ClusterView;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The pages in a real Chromium. With -Dpictures=true it leaves their pictures in target/pictures/page.
+@Tag("slow")
+@Tag("programs")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class BrowserTest {
+
+    private static final String HOSTILE = "\"'><img src=x id=hostile onerror=alert(1)><script"
+            + " id=hostile>alert(1)</script></title></svg>{{frame}}&lt;\u202e"
+            + "W".repeat(150);
+
+    /// Names each text that is too faint against what lies behind it, by WCAG's formula.
+    private static final String FAINT = """
+        const light = color => color.match(/[\\d.]+/g).slice(0, 3).map(v => v / 255)
+            .map(v => v <= 0.04045 ? v / 12.92 : ((v + 0.055) / 1.055) ** 2.4)
+            .reduce((sum, v, i) => sum + v * [0.2126, 0.7152, 0.0722][i], 0.05);
+        const ground = e => (c => c === 'rgba(0, 0, 0, 0)' ? ground(e.parentElement) : c)(getComputedStyle(e).backgroundColor);
+        [...document.body.querySelectorAll(':not(svg *, option)')]
+            .filter(e => [...e.childNodes].some(n => n.nodeType === 3 && n.data.trim()))
+            .filter(e => (r => Math.max(r, 1 / r) < 4.5)(light(getComputedStyle(e).color) / light(ground(e))))
+            .map(e => e.outerHTML).join()
+        """;
+
+    private Browser browser;
+
+    @BeforeAll
+    void start(@TempDir Path profile) throws IOException {
+        browser = new Browser(profile);
+    }
+
+    @AfterAll
+    void end() {
+        browser.close();
+    }
+
+    @Test
+    void every_page_fits_a_phone_and_a_desk_by_day_and_by_night() throws IOException {
+        var night = Night.begun();
+        try (var stage = night.stage()) {
+            signIn(stage);
+            var pages = Map.of(
+                    "clusters",
+                    "/",
+                    "cluster",
+                    "/clusters/prod-eu",
+                    "running",
+                    "/runs/" + night.running(),
+                    "done",
+                    "/runs/" + night.done(),
+                    "record",
+                    "/record");
+            for (var page : pages.entrySet()) {
+                check(stage, page.getKey(), page.getValue() + "?paused=1");
+            }
+        }
+    }
+
+    @Test
+    void hostile_text_stays_text_in_every_field() throws IOException {
+        try (var stage = new PageStage(Map.of("prod", OPS))) {
+            stage.cluster("prod").wipe(2);
+            stage.show(hostile(stage.look("prod")));
+            var real = stage.ask("prod", "replace member 10.0.1.2", HOSTILE);
+            stage.decide("bob", real, "approve %s because " + HOSTILE);
+            stage.await(real, RunState.DONE);
+            var run = new RunId("hostile");
+            stage.copy(real, run, BrowserTest::hostile);
+            stage.configure(
+                    new Roster(Map.of(new People.Account("unix", "alice"), new Person(HOSTILE, Set.of()))),
+                    Optional.empty());
+            var typed = URLEncoder.encode(HOSTILE, StandardCharsets.UTF_8);
+            check(
+                    stage,
+                    "hostile-login",
+                    stage.link("alice", OPS).substring(stage.base().length()));
+            browser.choose("Sign in");
+
+            var pages = Map.of(
+                    "clusters",
+                    "/?",
+                    "cluster",
+                    "/clusters/prod?",
+                    "run",
+                    "/runs/" + run + "?",
+                    "record",
+                    "/record?",
+                    "search",
+                    "/record?q=" + typed + "&cluster=" + typed + "&state=" + typed + "&",
+                    "find",
+                    "/?q=" + typed + "&state=" + typed + "&");
+            for (var page : pages.entrySet()) {
+                check(stage, "hostile-" + page.getKey(), page.getValue() + "paused=1");
+                assertThat(browser.text())
+                        .contains("<script id=hostile>alert(1)</script></title></svg>{{frame}}&lt;\\u{202e}");
+            }
+        }
+    }
+
+    @Test
+    void the_keyboard_reaches_a_run_which_refreshes_until_it_is_paused() {
+        try (var stage = new PageStage(Map.of("prod", OPS))) {
+            var run = stage.ask("prod", "save snapshot", "of a test");
+            browser.use(Browser.Screen.PHONE, false);
+            signIn(stage);
+            browser.choose("Record");
+            browser.choose("Save");
+            browser.loading(() -> browser.ask("scrollTo(0, 200)"));
+            assertThat(browser.ask("scrollY").asInt())
+                    .as("a refresh keeps the place")
+                    .isEqualTo(200);
+
+            browser.open(stage.base() + "/clusters/prod");
+            browser.choose("Pause");
+            assertThat(browser.ask("document.querySelectorAll('meta[http-equiv]').length")
+                            .asInt())
+                    .isZero();
+            browser.choose("waiting for approval");
+            stage.decide("bob", run, "approve %s");
+            stage.await(run, RunState.DONE);
+            browser.loading(() -> {});
+            Waiting.until(
+                    "the end on the page",
+                    Duration.ofSeconds(30),
+                    () -> browser.text().contains("Took"));
+            browser.choose("Sign out");
+            assertThat(browser.text()).contains("Sign in from your chat");
+        }
+    }
+
+    private void signIn(PageStage stage) {
+        browser.open(stage.link("alice", OPS));
+        browser.choose("Sign in");
+    }
+
+    private void check(PageStage stage, String name, String path) throws IOException {
+        browser.complaints.clear();
+        browser.requests.clear();
+        browser.open(stage.base() + path);
+        for (var screen : List.of(Browser.Screen.PHONE, Browser.Screen.DESK)) {
+            for (var dark : List.of(false, true)) {
+                var shown = name + "-" + screen.name() + (dark ? "-dark" : "");
+                browser.use(screen, dark);
+                if (Boolean.getBoolean("pictures")) {
+                    Files.write(
+                            Files.createDirectories(Path.of("target/pictures/page"))
+                                    .resolve(shown + ".png"),
+                            browser.picture(2600));
+                }
+                assertThat(browser.ask("document.documentElement.scrollWidth").asInt())
+                        .as(shown)
+                        .isEqualTo(screen.width());
+                assertThat(browser.ask("{" + FAINT + "}").asText()).as(shown).isEmpty();
+                assertThat(browser.ask("getComputedStyle(document.documentElement).backgroundColor")
+                                .asText())
+                        .as(shown)
+                        .startsWith(dark ? "rgb(13," : "rgb(244,");
+            }
+        }
+        assertThat(browser.ask("document.querySelectorAll('script, #hostile, [onerror]').length")
+                        .asInt())
+                .as(name)
+                .isZero();
+        assertThat(browser.text()).as(name).doesNotContain("\u202e");
+        assertThat(browser.complaints).as(name).isEmpty();
+        assertThat(browser.requests).as(name).allMatch(url -> url.startsWith(stage.base() + "/"));
+    }
+
+    private static RunEvent hostile(RunEvent event) {
+        return switch (event) {
+            case RunEvent.Heard(var mark, var host, _) -> new RunEvent.Heard(mark, host, List.of(HOSTILE));
+            case RunEvent.Acted(var mark, _) -> new RunEvent.Acted(mark, List.of(HOSTILE));
+            case RunEvent.Closed(var state, _) -> new RunEvent.Closed(state, HOSTILE + "\n" + HOSTILE);
+            default -> event;
+        };
+    }
+
+    private static ClusterView hostile(ClusterView view) {
+        var real = view.seen().orElseThrow();
+        var at = real.at();
+        var endpoints = real.endpoints().stream().map(BrowserTest::hostile).toList();
+        var run = new OpenRun(HOSTILE, HOSTILE, OpenRun.State.HALTED, HOSTILE, at, Set.of(), HOSTILE);
+        var seen = new ClusterState(
+                        real.name(), at, endpoints, real.hosts(), List.of(new Snapshot(at, HOSTILE, 1, HOSTILE, 1)))
+                .with(real.exam().beside(List.of(run)));
+        var finding = new Code(HOSTILE, Layer.HOST, Severity.CRITICAL, HOSTILE, HOSTILE, HOSTILE)
+                .inCluster(HOSTILE + "`" + HOSTILE + "`")
+                .shownBy(Clue.read(at, HOSTILE))
+                .meaning(HOSTILE)
+                .curedBy(new Cure.Command(HOSTILE, HOSTILE), new Cure.ByHand(HOSTILE, HOSTILE));
+        var points = List.of(new Past.Point(at.getEpochSecond(), true, true, Integer.MAX_VALUE, 0, Long.MAX_VALUE, 0));
+        var past = new Past(
+                Map.of(new Address("w".repeat(60) + ".example"), new Past.Course(points, List.of())),
+                List.of(new Past.Event(at, HOSTILE)));
+        return new ClusterView(
+                view.inventory(),
+                true,
+                Optional.of(seen),
+                HOSTILE,
+                List.of(finding),
+                past,
+                Optional.of(at.plusSeconds(7200)));
+    }
+
+    private static EndpointView hostile(EndpointView view) {
+        if (view instanceof EndpointView.Answered(var url, var evidence, var status, EndpointView.Current read)) {
+            var members = read.members().stream()
+                    .map(one -> new Member(one.id(), HOSTILE, one.peerUrls(), one.clientUrls(), false))
+                    .toList();
+            return new EndpointView.Answered(
+                    url, evidence, status, new EndpointView.Current(read.revision(), members, read.alarms()));
+        }
+        return new EndpointView.Silent(view.endpoint(), view.evidence(), EndpointView.Silence.OTHER, HOSTILE);
+    }
+}

@@ -1,0 +1,191 @@
+package dev.quorate.deploy.page;
+
+import static dev.quorate.deploy.page.PageStage.OPS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.watch.ClusterView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class PageContentTest {
+
+    private final PageStage stage = new PageStage(Map.of("prod", OPS, "west", OPS, "zulu", OPS));
+    private final Visitor alice = stage.signedIn("alice", OPS);
+
+    @AfterEach
+    void close() {
+        stage.close();
+    }
+
+    @Test
+    void of_a_thousand_clusters_the_worst_come_first_and_each_is_on_one_page() {
+        stage.cluster("west").kill(2);
+        stage.cluster("zulu").kill(1);
+        stage.cluster("zulu").kill(2);
+        Stream.of("west", "zulu").forEach(stage::look);
+        var healthy = stage.look("prod");
+        IntStream.range(0, 997).forEach(number -> stage.twin(healthy, "edge-" + number));
+        stage.configure(PageStage.people("alice"), Optional.empty());
+
+        var pages = IntStream.rangeClosed(1, 5)
+                .mapToObj(page -> alice.get("/?page=" + page).body())
+                .toList();
+
+        assertThat(pages.getFirst())
+                .contains("2 of 1,000 clusters need attention")
+                .hasSizeLessThan(150_000);
+        assertThat(pages.stream().flatMap(page -> links(page, "/clusters/").stream()))
+                .startsWith("zulu", "west")
+                .hasSize(1000)
+                .doesNotHaveDuplicates();
+        assertThat(links(alice.get("/?state=degraded").body(), "/clusters/")).containsExactly("west");
+        assertThat(links(alice.get("/?q=EDGE-996").body(), "/clusters/")).containsExactly("edge-996");
+        assertThat(alice.get("/?page=-1&q=%00%22%3E&state=%3C").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void an_old_look_is_not_passed_off_as_a_new_one() {
+        assertThat(alice.get("/").body() + alice.get("/clusters/prod").body())
+                .doesNotContain("behind", "This look is old");
+
+        stage.clock.advance(Duration.ofMinutes(3));
+        stage.lag = Duration.ofMinutes(3);
+
+        assertThat(alice.get("/").body()).contains("The watch is 3 min behind");
+        assertThat(alice.get("/clusters/prod").body()).contains("This look is old");
+    }
+
+    @Test
+    void a_cluster_that_was_not_looked_at_yet_has_a_page() {
+        stage.show(new ClusterView(
+                stage.look("prod").inventory(),
+                false,
+                Optional.empty(),
+                "Not seen yet.",
+                List.of(),
+                Past.NONE,
+                Optional.empty()));
+
+        assertThat(alice.get("/clusters/prod").body())
+                .contains("unknown", "Not seen yet.")
+                .doesNotContain("no snapshot");
+    }
+
+    @Test
+    void a_run_is_followed_from_its_plan_to_its_end() {
+        stage.cluster("prod").wipe(2);
+        stage.look("prod");
+        assertThat(alice.get("/clusters/prod").body()).contains("<code>replace member 10.0.1.2 on prod");
+
+        var run = stage.ask("prod", "replace member 10.0.1.2", "its disk was wiped");
+        assertThat(alice.get("/runs/" + run).body())
+                .contains("Needs 1 approval", "no way back", "http-equiv=\"refresh\"")
+                .doesNotContain("class=\"lanes\"");
+        assertThat(alice.get("/runs/" + run + "?paused=1").body())
+                .contains("Resume")
+                .doesNotContain("http-equiv");
+
+        stage.held("prod").holdAfterFirstChange();
+        stage.decide("bob", run, "approve %s");
+        stage.await(() -> stage.progress(run).verified() > 0);
+        assertThat(alice.get("/runs/" + run).body()).contains("Running step", "class=\"lanes\"", "permitted by bob");
+        assertThat(alice.get("/record?state=running").body()).contains(run.value());
+
+        stage.held("prod").release();
+        stage.await(run, RunState.DONE);
+        assertThat(alice.get("/runs/" + run).body())
+                .contains("steps are done", "can lose 1")
+                .doesNotContain("http-equiv");
+        assertThat(alice.get("/record?state=done").body()).contains(run.value());
+    }
+
+    @Test
+    void neither_a_page_nor_an_export_nor_a_search_tells_a_secret_or_a_units_environment() {
+        stage.cluster("prod").wipe(2);
+        var real = stage.ask("prod", "replace member 10.0.1.2", "I typed " + PageStage.SECRET);
+        stage.decide("bob", real, "approve %s");
+        stage.await(real, RunState.DONE);
+        var logged = List.of(
+                "recognized and used environment variable ETCD_NAME=hush hush",
+                "{\"msg\":\"recognized and used environment"
+                        + " variable\",\"variable-name\":\"ETCD_NAME\",\"variable-value\":\"hush\"}",
+                "Environment={no_proxy=hush}",
+                "subject CN=etcd-ca is kept");
+        var run = new RunId("with-a-journal");
+        stage.copy(
+                real,
+                run,
+                event -> event instanceof RunEvent.Heard(var mark, var host, _)
+                        ? new RunEvent.Heard(mark, host, logged)
+                        : event);
+        assertThat(stage.store.journal().entries(run).toString())
+                .contains("hush", PageStage.SECRET, "ETCD_INITIAL_CLUSTER=");
+
+        for (var path : List.of(
+                "/runs/" + run,
+                "/runs/" + run + "?export=md",
+                "/runs/" + run + "?export=html",
+                "/runs/" + run + "?export=json")) {
+            assertThat(alice.get(path).body())
+                    .as(path)
+                    .contains("etcd-ca is kept", "ETCD_NAME")
+                    .doesNotContain("hush", PageStage.SECRET, "ETCD_INITIAL_CLUSTER", "[Service]");
+        }
+        for (var path : List.of("/record", "/record.csv", "/clusters/prod")) {
+            assertThat(alice.get(path).body()).as(path).contains("I typed").doesNotContain(PageStage.SECRET);
+        }
+        assertThat(links(alice.get("/record?q=marmalade").body(), "/runs/")).isEmpty();
+    }
+
+    @Test
+    void the_record_is_paged_searched_and_exported() {
+        var first = stage.ask("west", "save snapshot", "=HYPERLINK(\"x\");@INC-7");
+        stage.decide("bob", first, "approve %s");
+        stage.await(first, RunState.DONE);
+        var denied = stage.ask("prod", "save snapshot", "of routine");
+        stage.decide("bob", denied, "deny %s because no");
+        stage.await(denied, RunState.DENIED);
+        IntStream.range(0, 60).forEach(number -> stage.copy(denied, new RunId("copy-" + number), same -> same));
+
+        var newest = alice.get("/record").body();
+        stage.copy(denied, new RunId("meanwhile"), same -> same);
+        var older = alice.get("/record?" + links(newest, "/record?").getFirst().replace("&#x3D;", "="))
+                .body();
+
+        assertThat(links(newest, "/runs/")).hasSize(50).startsWith("copy-59").endsWith("copy-10");
+        assertThat(links(older, "/runs/")).hasSize(12).startsWith("copy-9").endsWith(first.value());
+        for (var search : List.of(
+                "q=inc-7",
+                "q=bob+WEST",
+                "cluster=west",
+                "state=done",
+                "q=" + stage.progress(first).digest().brief())) {
+            assertThat(links(alice.get("/record?" + search).body(), "/runs/"))
+                    .as(search)
+                    .containsExactly(first.value());
+        }
+        assertThat(alice.get("/record.csv").body().lines()).hasSize(64);
+        assertThat(alice.get("/record.csv?cluster=west").body())
+                .endsWith("\"alice\",\"bob\",\"'=HYPERLINK(\"\"x\"\");'@INC-7\"\r\n");
+    }
+
+    /// What follows the prefix in each link that has it.
+    private static List<String> links(String page, String prefix) {
+        return Pattern.compile("href=\"" + Pattern.quote(prefix) + "([^\"]+)")
+                .matcher(page)
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+    }
+}

@@ -1,0 +1,275 @@
+package dev.quorate.deploy.page;
+
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Past;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.engine.RateLimit;
+import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.observe.Checkups;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Detail;
+import dev.quorate.core.port.Entrance;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.port.Witness;
+import dev.quorate.core.question.StateLine;
+import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.ScriptedChat;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.watch.Board;
+import dev.quorate.core.watch.ClusterView;
+import dev.quorate.deploy.forgery.HeldCluster;
+import dev.quorate.deploy.record.PageTexts;
+import dev.quorate.http.HttpListener;
+import dev.quorate.http.OwnNames;
+import dev.quorate.http.Routes;
+import dev.quorate.http.page.ProxyLogin;
+import dev.quorate.http.page.Sessions;
+import dev.quorate.http.page.Site;
+import dev.quorate.runbooks.Runbooks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The page on loopback, over an engine with simulated clusters. A test says what the board shows.
+final class PageStage implements Board, AutoCloseable {
+
+    static final String OPS = "console:ops";
+    static final String LAB = "console:lab";
+
+    /// A secret of the bot's own.
+    static final String SECRET = "marmalade-on-toast";
+
+    private static final Duration SOON = Duration.ofSeconds(60);
+
+    final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T03:04:00Z"));
+    final Store store = new MemoryJournal().store();
+
+    private final Map<String, HeldCluster> clusters = new LinkedHashMap<>();
+    private final Map<String, Inventory> inventories = new LinkedHashMap<>();
+    private final Map<ClusterName, ClusterView> views = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final ScriptedChat chat = new ScriptedChat("console");
+    private final Sessions sessions = new Sessions(clock);
+    private final Engine engine;
+    private final HttpListener listener;
+    private volatile Routes routes = Routes.NONE;
+    private volatile Entrance entrance = (_, _) -> "";
+    volatile Duration lag = Duration.ZERO;
+
+    /// Each cluster has three members, and is bound to the room given here.
+    PageStage(Map<String, String> rooms) {
+        new TreeMap<>(rooms).forEach((name, room) -> {
+            var cluster = new SimulatedCluster(new ClusterName(name), 3, clock);
+            clusters.put(name, new HeldCluster(cluster));
+            inventories.put(name, cluster.inventory(List.of(room)));
+        });
+        engine = new Engine(new Parts(
+                clusters.keySet().stream().map(this::watched).toList(),
+                Runbooks.all(),
+                Policy.standard(),
+                people("alice", "bob"),
+                store,
+                Witness.NOBODY,
+                clock,
+                new RateLimit(1_000_000, Duration.ofSeconds(1))));
+        engine.connect(List.of(chat));
+        engine.recover();
+        try {
+            listener = HttpListener.open(
+                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
+                    () -> new OwnNames(List.of("scraped.example")),
+                    () -> routes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        clusters.keySet().forEach(this::look);
+        configure(people("alice", "bob"), Optional.empty());
+    }
+
+    static Roster people(String... names) {
+        return new Roster(Stream.of(names)
+                .collect(Collectors.toMap(
+                        PageStage::account, name -> new Person(name, Set.of("etcd-oncall", "only-" + name)))));
+    }
+
+    private static People.Account account(String person) {
+        return new People.Account("unix", person);
+    }
+
+    void configure(People people, Optional<ProxyLogin> proxy) {
+        configure(people, proxy, base());
+    }
+
+    /// As a reload does.
+    void configure(People people, Optional<ProxyLogin> proxy, String url) {
+        var redaction = new Redaction();
+        redaction.learn(List.of(SECRET));
+        var site = new Site(
+                new Site.Settings(new PageAddress(url), people, List.copyOf(inventories.values()), proxy),
+                new Site.Sources(this, store.journal(), new PageTexts(), redaction, clock),
+                sessions);
+        entrance = site.entrance();
+        routes = site.routes();
+    }
+
+    void standBy() {
+        routes = Site.standingBy();
+    }
+
+    String base() {
+        return "http://127.0.0.1:" + listener.port();
+    }
+
+    String link(String person, String room) {
+        return entrance.link(account(person), room);
+    }
+
+    Visitor signedIn(String person, String room) {
+        var visitor = new Visitor(base());
+        visitor.signIn(link(person, room));
+        return visitor;
+    }
+
+    HeldCluster held(String name) {
+        return Objects.requireNonNull(clusters.get(name));
+    }
+
+    SimulatedCluster cluster(String name) {
+        return held(name).cluster();
+    }
+
+    private Watched watched(String name) {
+        return new Watched(Objects.requireNonNull(inventories.get(name)), held(name), held(name));
+    }
+
+    /// Puts the cluster on the board as it is now.
+    ClusterView look(String name) {
+        try {
+            var seen = new Checkups(same -> same, clock).at(watched(name), Set.of(Detail.CAUSES));
+            var findings = Findings.in(seen);
+            return show(new ClusterView(
+                    watched(name).inventory(),
+                    true,
+                    Optional.of(seen),
+                    StateLine.of(seen, findings),
+                    findings,
+                    Past.NONE,
+                    Optional.empty()));
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    ClusterView show(ClusterView view) {
+        inventories.put(view.inventory().name().value(), view.inventory());
+        views.put(view.inventory().name(), view);
+        return view;
+    }
+
+    /// Shows one more cluster that is like this one, from the next `configure` on.
+    void twin(ClusterView of, String name) {
+        var like = of.inventory();
+        show(new ClusterView(
+                new Inventory(new ClusterName(name), like.endpoints(), like.moreHosts(), like.rooms()),
+                true,
+                of.seen(),
+                of.headline().replace(like.name().value(), name),
+                of.findings(),
+                of.past(),
+                of.quietUntil()));
+    }
+
+    /// Alice asks, and her plan waits.
+    RunId ask(String cluster, String words, String reason) {
+        var before = store.journal().runs().size();
+        clock.advance(Duration.ofSeconds(1));
+        say("alice", cluster, words + " on " + cluster + " because " + reason);
+        await(() -> store.journal().runs().size() > before);
+        return store.journal().runs().getFirst();
+    }
+
+    /// `order` has `%s` for the plan.
+    void decide(String person, RunId run, String order) {
+        var now = progress(run);
+        say(
+                person,
+                now.request().plan().ask().cluster().value(),
+                order.formatted(now.digest().brief()));
+    }
+
+    void await(RunId run, RunState state) {
+        await(() -> progress(run).state() == state);
+    }
+
+    void await(BooleanSupplier sign) {
+        try {
+            Waiting.until("the engine", SOON, sign);
+        } catch (AssertionError e) {
+            throw new AssertionError(String.join("\n", chat.transcript()), e);
+        }
+    }
+
+    Progress progress(RunId run) {
+        return Progress.of(store.journal().entries(run));
+    }
+
+    /// Records the events of this run once more, under another id.
+    void copy(RunId run, RunId as, UnaryOperator<RunEvent> change) {
+        store.journal()
+                .entries(run)
+                .forEach(entry ->
+                        store.journal().append(as, entry.sequence() - 1, entry.at(), change.apply(entry.event())));
+    }
+
+    private void say(String person, String cluster, String text) {
+        engine.handle(new Incoming(
+                account(person), new Place(watched(cluster).inventory().rooms().getFirst(), "t"), text));
+    }
+
+    @Override
+    public List<ClusterView> clusters() {
+        return List.copyOf(views.values());
+    }
+
+    @Override
+    public Duration lag() {
+        return lag;
+    }
+
+    @Override
+    public void close() {
+        listener.close();
+        clusters.values().forEach(HeldCluster::release);
+        engine.close();
+    }
+}
