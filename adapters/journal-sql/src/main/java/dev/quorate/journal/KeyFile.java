@@ -36,7 +36,7 @@ record KeyFile(Path file, String secret, boolean isSigned) implements SignedMark
     }
 
     /// Returns the key's path next to the real journal file, resolving symbolic links.
-    private static Path at(Path journal) throws IOException {
+    static Path at(Path journal) throws IOException {
         var real = journal.toRealPath();
         return real.resolveSibling(real.getFileName() + ".key");
     }

@@ -2,6 +2,8 @@ package dev.quorate.journal;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -64,6 +66,18 @@ public final class PostgresqlJournal extends SqlJournal {
     }
 
     @Override
+    void copyInto(Path file) throws SQLException {
+        var copy = SqliteFile.ofCopy(file);
+        Schema.ofSqlite(file, copy).migrate();
+        try (var from = pool.getConnection();
+                var to = copy.getConnection()) {
+            from.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            TableCopy.begin(from);
+            TableCopy.all(TableCopy.names(to), from, to);
+        }
+    }
+
+    @Override
     RecordTables tables() {
         return tables;
     }
@@ -98,6 +112,13 @@ public final class PostgresqlJournal extends SqlJournal {
                 return asked(() -> database.inTransaction(transaction -> {
                     if (!LeaseTable.isHeld(transaction, held.holder())) {
                         held.lose("another bot leads");
+                        throw held.refused(address);
+                    }
+                    // A proxy or the pool can hide a failover to a lagging replica. The next turn deals with it.
+                    if (bookmarked()
+                            .filter(last -> !SealTable.has(transaction, last))
+                            .isPresent()) {
+                        held.lose("the database has lost events that this bot wrote");
                         throw held.refused(address);
                     }
                     return change.get();

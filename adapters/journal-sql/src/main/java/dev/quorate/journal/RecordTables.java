@@ -178,6 +178,26 @@ final class RecordTables implements Journal {
         return guard.asked(() -> runs.planned(digest));
     }
 
+    Checkpoint end() {
+        return guard.asked(seals::end);
+    }
+
+    boolean has(Checkpoint event) {
+        return guard.asked(() -> database.withHandle(handle -> SealTable.has(handle, event)));
+    }
+
+    Optional<Instant> read(Label label) {
+        return guard.asked(() -> database.withHandle(label::read));
+    }
+
+    void acceptOlderCopy(Instant now) {
+        changed(() -> database.useTransaction(transaction -> {
+            Label.BACKUP.remove(transaction);
+            Label.ACCEPTED.remove(transaction);
+            Label.ACCEPTED.add(transaction, now);
+        }));
+    }
+
     List<RunHeading> headings() {
         return guard.asked(() -> runs.headings());
     }

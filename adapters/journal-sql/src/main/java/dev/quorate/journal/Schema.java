@@ -99,6 +99,14 @@ final class Schema {
         }
     }
 
+    /// Refuses a database that this version cannot migrate, and an empty one.
+    void refuseUnknown() throws SQLException {
+        if (!names().contains(HISTORY)) {
+            throw new JournalException(journal + " is not a journal of Quorate");
+        }
+        refuseNewer(flyway.info());
+    }
+
     private void refuseForeign() throws SQLException {
         var names = names();
         if (!names.isEmpty() && !names.contains(HISTORY)) {

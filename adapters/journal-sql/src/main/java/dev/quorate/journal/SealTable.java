@@ -67,6 +67,21 @@ final class SealTable {
         return new Checkpoint(sealed.position(), sealed.head(), ofRun);
     }
 
+    Checkpoint end() {
+        var last = database.withHandle(SealTable::last);
+        return new Checkpoint(last.position(), last.head());
+    }
+
+    static boolean has(Handle handle, Checkpoint event) {
+        return event.position() == 0
+                || handle.createQuery("select head from seal where position = :position")
+                        .bind("position", event.position())
+                        .mapTo(String.class)
+                        .findOne()
+                        .filter(head -> head.startsWith(event.head()))
+                        .isPresent();
+    }
+
     private static Seal last(Handle handle) {
         return handle.createQuery("select * from seal order by position desc limit 1")
                 .map((row, _) -> Seal.of(row))

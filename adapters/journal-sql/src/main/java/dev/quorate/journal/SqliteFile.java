@@ -48,6 +48,22 @@ final class SqliteFile {
         return source(file, config);
     }
 
+    /// For a copy that no bot uses yet. It stays a single file, without a WAL.
+    static DataSource ofCopy(Path file) {
+        var config = new SQLiteConfig();
+        config.setJournalMode(SQLiteConfig.JournalMode.DELETE);
+        return source(file, config);
+    }
+
+    /// Copies the database as of one moment, with what is still in its WAL. Writers do not wait for it.
+    static void copy(DataSource source, Path empty) throws SQLException {
+        try (var connection = source.getConnection();
+                var statement = connection.prepareStatement("vacuum into ?")) {
+            statement.setString(1, empty.toAbsolutePath().toString());
+            statement.execute();
+        }
+    }
+
     /// Uses one connection. SQLite serializes writes anyway, and in the pool they wait in order.
     static HikariDataSource pool(DataSource source, boolean readOnly) {
         var config = new HikariConfig();

@@ -118,6 +118,11 @@ public final class SqliteJournal extends SqlJournal {
     }
 
     @Override
+    void copyInto(Path copy) throws SQLException {
+        SqliteFile.copy(pool, copy);
+    }
+
+    @Override
     RecordTables tables() {
         return tables;
     }

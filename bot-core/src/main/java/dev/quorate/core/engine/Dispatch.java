@@ -55,6 +55,14 @@ final class Dispatch {
         return ReplayPolicy.of(guide.grammar(), incoming);
     }
 
+    /// For a message that was stored before the start. In an older copy of the store, its sender may have changed their
+    /// mind since. So an approval counts only if the store is certainly the newest.
+    ReplayPolicy counts(Incoming incoming, Continuity continuity) {
+        return continuity != Continuity.UNBROKEN && parse(incoming) instanceof ParsedCommand.Approve
+                ? ReplayPolicy.AT_ONCE_ONLY
+                : counts(incoming);
+    }
+
     /// Checks whether the message is a `stop` for a run that is in progress and that nobody has stopped yet.
     boolean stopsRun(Incoming incoming) {
         return parse(incoming) instanceof ParsedCommand.Control control

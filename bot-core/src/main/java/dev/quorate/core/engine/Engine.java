@@ -39,6 +39,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -148,10 +149,10 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Reads the journal, reports the state of open runs in their rooms, handles any `stop` sent in the meantime, and
     /// continues the runs that need no person. Then answers the messages left unanswered at shutdown, in order of
     /// arrival and before anything new. Chats must start listening only afterwards.
-    public void recover() {
+    public void recover(Continuity continuity) {
         var left = new ArrayList<Incoming>();
-        recovery.recover(() -> {
-            left.addAll(deliveries.left(dispatch::counts, dispatch::missesStop));
+        recovery.recover(continuity, () -> {
+            left.addAll(deliveries.left(incoming -> dispatch.counts(incoming, continuity), dispatch::missesStop));
             left.stream().filter(dispatch::stopsRun).forEach(this::answer);
         });
         if (left.isEmpty()) {
@@ -170,6 +171,16 @@ public final class Engine implements MessageHandler, AutoCloseable {
     /// Start it after `recover`, so that it knows the open runs.
     public Watch watch() {
         return watch;
+    }
+
+    /// Recovers from a record about whose past nothing is known.
+    public void recover() {
+        recover(Continuity.UNKNOWN);
+    }
+
+    /// Adds a warning about the bot itself to `status`, for as long as there is one.
+    public void warnInStatus(Supplier<Optional<String>> warning) {
+        notifier.warnOf(warning);
     }
 
     /// Looks at every cluster once, so that the first ask does not wait for class loading, handshakes and logins.

@@ -17,6 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,7 @@ final class Notifier {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
     private final Map<String, ChatPort> chats = new ConcurrentHashMap<>();
+    private final List<Supplier<Optional<String>>> warnings = new CopyOnWriteArrayList<>();
     private final Outbox outbox;
     private final Clock clock;
 
@@ -69,8 +73,17 @@ final class Notifier {
         return chats.containsKey(place.chat());
     }
 
-    /// Returns a line for each chat from which no messages can be received at the moment.
+    void warnOf(Supplier<Optional<String>> warning) {
+        warnings.add(warning);
+    }
+
+    /// Returns what is wrong with the bot itself at the moment.
     List<String> troubles() {
+        return Stream.concat(unheardChats().stream(), warnings.stream().flatMap(warning -> warning.get().stream()))
+                .toList();
+    }
+
+    private List<String> unheardChats() {
         return chats.values().stream()
                 .flatMap(chat ->
                         chat

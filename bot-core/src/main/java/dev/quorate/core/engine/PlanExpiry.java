@@ -5,6 +5,7 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,11 +13,31 @@ import java.util.Map;
 /// Decides when a plan expires: at the time on its card, or earlier if its time has really elapsed since it was
 /// posted. Neither setting the wall clock back nor a restart extends it. A plan posted in the future is expired.
 final class PlanExpiry {
+    private static final Duration JUMP = Duration.ofSeconds(5);
+
     private final Clock clock;
     private final Map<RunId, Duration> ends = new HashMap<>();
 
+    /// The time of day from which `elapsed` counts. It moves only if the wall clock is set.
+    private volatile Instant origin;
+
     PlanExpiry(Clock clock) {
         this.clock = clock;
+        this.origin = origin();
+    }
+
+    /// Runs `work` if the wall clock has jumped since the last call. That is the only trace that a process has of being
+    /// put back with its machine's memory. If `work` throws, the next call runs it again.
+    void ifClockJumped(Runnable work) {
+        var now = origin();
+        if (Duration.between(origin, now).abs().compareTo(JUMP) > 0) {
+            work.run();
+        }
+        origin = now;
+    }
+
+    private Instant origin() {
+        return clock.now().minus(clock.elapsed());
     }
 
     /// Forgets all other runs and pins the deadline of each of these, so that setting the clock back later gives a

@@ -34,12 +34,38 @@ final class Recovery {
     }
 
     /// `handleStops` handles any `stop` that was sent while no bot was running. No run continues before that.
-    void recover(Runnable handleStops) {
+    void recover(Continuity continuity, Runnable handleStops) {
+        if (continuity == Continuity.WENT_BACK) {
+            ledger.load().forEach(this::distrust);
+            handleStops.run();
+            return;
+        }
         var resumable =
                 ledger.load().stream().flatMap(found -> recover(found).stream()).toList();
         handleStops.run();
         resumable.forEach(Runnable::run);
+        // A plan with all its approvals waits for nobody: the crash came between its last vote and its start.
         votes.follow();
+        if (continuity == Continuity.UNKNOWN) {
+            votes.askAgain("I was restarted");
+        }
+    }
+
+    /// What people said after the copy was made is lost, and so is what the run did afterwards.
+    private void distrust(Progress found) {
+        var why = "My record is an older copy. It may lack a later denial, `stop` or step of this plan.";
+        if (found.touched()) {
+            var now = ledger.append(found.run(), foundAgain(found, AWAY));
+            needsPerson(
+                    now,
+                    why + " Say `diagnose` to see how the cluster is." + HaltedRunText.ofAbort(now),
+                    found.state() == RunState.NEEDS_PERSON ? found.choices() : List.of("retry", "abort"));
+        } else {
+            ledger.append(
+                    found.run(),
+                    new RunEvent.Closed(
+                            RunState.VOID, why + " Say `diagnose`, and ask again if the plan is still needed."));
+        }
     }
 
     /// Resumes runs that are recorded as running but that nothing has executed since a write failed. Synchronized, so

@@ -151,6 +151,22 @@ final class Votes {
                 .forEach(progress -> ledger.append(
                         progress.run(),
                         new RunEvent.Closed(RunState.EXPIRED, expired(progress) + ". Ask again for a new plan.")));
+        expiry.ifClockJumped(() -> askAgain("my clock jumped, as it does when a machine is resumed from a snapshot"));
+    }
+
+    /// Drops the approvals of all waiting plans. Whoever gave one may have denied the plan in a part of the record that
+    /// is lost.
+    ///
+    /// - `what`: a clause that says what has happened since the votes
+    synchronized void askAgain(String what) {
+        for (var run : ledger.open()) {
+            if (run.state() == RunState.WAITING && !expiry.isOver(run)) {
+                for (var vote : run.votes()) {
+                    var why = vote.person() + " must approve again, because " + what + ".";
+                    ledger.append(run.run(), new RunEvent.VoteLapsed(vote.person(), vote.account(), why));
+                }
+            }
+        }
     }
 
     private String expired(Progress progress) {

@@ -1,9 +1,15 @@
 package dev.quorate.deploy.cli;
 
+import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.run.Checkpoint;
+import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.record.RecordFile;
+import dev.quorate.deploy.store.LostEvents;
+import dev.quorate.journal.Backup;
 import dev.quorate.journal.SqlJournal;
+import dev.quorate.journal.SqliteJournal;
 import dev.quorate.journal.Verification;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +19,8 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
             "--checkpoint",
             "CHECKPOINT",
             "A checkpoint that was posted at the end of a run. Also proves that nothing before it has been rewritten.");
-    private static final Operand FILE = Operand.optional("FILE", "An export in JSON. Default: the configured store.");
+    private static final Operand FILE =
+            Operand.optional("FILE", "A backup, or an export in JSON. Default: the configured store.");
 
     static final Usage USAGE = Usage.of("verify", """
         Checks the record against its hashes.
@@ -28,9 +35,30 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
         var witness = given.get(CHECKPOINT).map(this::checkpoint);
         return given.get(FILE)
                 .map(Arguments::path)
-                .map(export -> told(export.toString(), RecordFile.verify(export, witness), unproven(witness)))
+                .map(file -> new Backup(file).exists()
+                        ? ofBackup(file, witness)
+                        : told(file.toString(), RecordFile.verify(file, witness), unproven(witness)))
                 .orElseGet(() -> new RecordReader(given.config(), streams)
-                        .withJournal(journal -> told("the record", verified(journal, witness), "")));
+                        .withJournal(journal -> told("the record", verified(journal, witness), older(journal))));
+    }
+
+    private int ofBackup(Path file, Optional<Checkpoint> witness) {
+        try (var journal = SqliteJournal.openForReading(file)) {
+            return told(
+                    file.toString(),
+                    verified(journal, witness),
+                    Backup.keyOf(file).isPresent() ? "" : ". It has no key beside it, so no signature was checked.");
+        } catch (JournalException e) {
+            return streams.failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// An older copy matches its hashes too.
+    private String older(SqlJournal journal) {
+        return LostEvents.in(
+                        journal, LostEvents.bookmark(ConfigurationFile.readStore(given.config())), Optional.empty())
+                .map(evidence -> ". But the record has gone back in time. " + evidence)
+                .orElse("");
     }
 
     private Checkpoint checkpoint(String typed) {

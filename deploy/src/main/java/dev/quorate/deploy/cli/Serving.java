@@ -8,14 +8,19 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.serve.CannotStart;
 import dev.quorate.deploy.serve.LeadershipLoop;
+import dev.quorate.deploy.serve.Reloads;
 import dev.quorate.deploy.serve.Web;
 import dev.quorate.deploy.wiring.Wiring;
 import dev.quorate.deploy.yaml.InvalidValue;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -34,8 +39,9 @@ final class Serving {
     private volatile boolean stopping;
     private Optional<Configuration> reloaded = Optional.empty();
 
-    /// The last one with which the bot got ready.
-    private volatile Optional<Configuration> proven = Optional.empty();
+    private final Reloads reloads;
+    private final Object oneReload = new Object();
+    private final ReloadSocket reloadSocket;
 
     private final Streams streams;
     private final Web web = new Web();
@@ -47,14 +53,13 @@ final class Serving {
         this.clock = clock;
         this.configuration = configuration;
         this.streams = streams;
+        this.reloads = new Reloads(clock);
+        this.reloadSocket = ReloadSocket.of(file, configuration.store());
         this.leadership = loop(configuration, clock);
     }
 
     private LeadershipLoop loop(Configuration read, Clock time) {
-        return new LeadershipLoop(read, Wiring.of(read, time), time, web, () -> {
-            proven = Optional.of(read);
-            LOG.info("{}", ready());
-        });
+        return new LeadershipLoop(read, Wiring.of(read, time), time, web, reloads, () -> LOG.info("{}", ready()));
     }
 
     /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.
@@ -81,11 +86,13 @@ final class Serving {
             LOG.warn("This process cannot receive SIGHUP, so it cannot reload. Restart it to apply a changed"
                     + " configuration.");
         }
+        reloadSocket.listen(this::reload);
         try {
             serve();
         } catch (CannotListen | InterruptedException | RuntimeException | Error e) {
             if (!leadership.isOver()) {
                 Runtime.getRuntime().removeShutdownHook(hook);
+                reloadSocket.close();
                 throw e;
             }
         }
@@ -105,30 +112,50 @@ final class Serving {
 
     /// A reloaded file can be right and still name what cannot be opened. That must not leave the open runs alone.
     private synchronized boolean goBack(Exception cause) {
-        if (proven.isEmpty() || proven.get().equals(configuration)) {
+        var before = reloads.giveUp(configuration, String.valueOf(cause.getMessage()));
+        if (before.isEmpty()) {
             return false;
         }
         LOG.error("not reloaded, the configuration from before goes on: {}", cause.getMessage());
         leadership.handOver();
-        reloaded = reloaded.or(() -> proven);
+        reloaded = reloaded.or(() -> before);
         return true;
     }
 
     /// Parks and resumes runs as a restart does, so people and rules are checked again. An invalid file changes
-    /// nothing.
-    private synchronized void reload() {
-        try {
-            var read = ConfigurationFile.read(file);
-            if (!read.store().equals(configuration.store())) {
-                throw new InvalidValue("`store` has changed. Restart the bot to apply that.");
+    /// nothing. Returns why the file is not in force, or nothing if it is.
+    private List<String> reload() {
+        synchronized (oneReload) {
+            try {
+                return handOver(ConfigurationFile.read(file)).get(ReloadSocket.LONGEST.toSeconds(), TimeUnit.SECONDS);
+            } catch (InvalidValue e) {
+                return notReloaded(e.lines());
+            } catch (TimeoutException _) {
+                return notReloaded(List.of("The bot did not come up within " + ReloadSocket.LONGEST.toSeconds()
+                        + " s. It keeps trying; see its log."));
+            } catch (InterruptedException | ExecutionException | RuntimeException e) {
+                LOG.error("the reload broke off", e);
+                return notReloaded(List.of("The reload broke off; see the bot's log."));
             }
-            LOG.info("reloading {}", file);
-            reloaded = Optional.of(read);
-            leadership.handOver();
-            serving.interrupt();
-        } catch (InvalidValue e) {
-            e.lines().forEach(line -> LOG.error("not reloaded: {}", line));
         }
+    }
+
+    private List<String> notReloaded(List<String> causes) {
+        causes.forEach(line -> LOG.error("not reloaded: {}", line));
+        reloads.failed(causes);
+        return causes;
+    }
+
+    private synchronized Future<List<String>> handOver(Configuration read) {
+        if (!read.store().equals(configuration.store())) {
+            throw new InvalidValue("`store` has changed. Change it back, or restart the bot to apply the file.");
+        }
+        LOG.info("reloading {}", file);
+        var outcome = reloads.begin(read);
+        reloaded = Optional.of(read);
+        leadership.handOver();
+        serving.interrupt();
+        return outcome;
     }
 
     private synchronized boolean takeReloaded() {
@@ -160,6 +187,7 @@ final class Serving {
     /// stop as a failure (143).
     private void stop() {
         stopping = true;
+        reloadSocket.close();
         endInTime();
         Runtime.getRuntime().halt(exit.get());
     }

@@ -19,6 +19,7 @@ import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.HttpSettings;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.record.PageTexts;
+import dev.quorate.deploy.store.LostEvents;
 import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemResolver;
@@ -58,17 +59,21 @@ final class Bot {
     private final Access access;
     private final Web web;
     private final Optional<Site> site;
+    private final Reloads reloads;
+    private final Takeover takeover;
     private volatile boolean closed;
     private final List<ConsoleChat> consoles;
     private final List<Connection> services;
 
-    private Bot(Configuration configuration, OpenStore store, Access access, Clock clock, Web web) {
+    private Bot(Configuration configuration, OpenStore store, Access access, Clock clock, Web web, Reloads reloads) {
         this.web = web;
+        this.reloads = reloads;
         this.configuration = configuration;
         this.store = store;
         this.access = access;
         this.clock = clock;
         open(store.journal());
+        takeover = open(new Takeover(store.journal(), LostEvents.bookmark(configuration.store()), reloads));
         var kept = store.store();
         engine = open(new Engine(
                 new Parts(
@@ -94,13 +99,14 @@ final class Bot {
     }
 
     /// Wires everything around the journal, which is closed with the bot. Sends no messages yet.
-    static Bot wired(Configuration configuration, OpenStore store, Access access, Clock clock, Web web) {
-        return new Bot(configuration, store, access, clock, web);
+    static Bot wired(
+            Configuration configuration, OpenStore store, Access access, Clock clock, Web web, Reloads reloads) {
+        return new Bot(configuration, store, access, clock, web, reloads);
     }
 
     /// For a configuration without `http`.
     static Bot wired(Configuration configuration, OpenStore store, Access access, Clock clock) {
-        return wired(configuration, store, access, clock, new Web());
+        return wired(configuration, store, access, clock, new Web(), new Reloads(clock));
     }
 
     /// Resumes the open runs and starts listening to the chats. Closes everything if it throws.
@@ -127,7 +133,8 @@ final class Bot {
                         configuration.watch().looksAt(cluster.inventory().name()))) {
             opened.push(Thread.ofVirtual().name("first look").start(this::warmUp)::interrupt);
         }
-        engine.recover();
+        takeover.recover(engine, clock);
+        engine.warnInStatus(reloads::warning);
         every(TRIM, "idle connections", access::closeIdle);
         every(TICK, "expiry", engine::tick);
         var forgeries = new Forgeries(store.journal(), engine::announce, clock);
@@ -147,6 +154,7 @@ final class Bot {
         }
         services.forEach(this::begin);
         awaitConnected();
+        every(TICK, "reloads", () -> whileLeading(() -> reloads.news().ifPresent(engine::announce)));
         if (configuration.chats().console().map(Chats.Console::allowAs).orElse(false)) {
             engine.announce(
                     "Drill: on the console root may speak as any person (allow-as). Two names may be one person.");

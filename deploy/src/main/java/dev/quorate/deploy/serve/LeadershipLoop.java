@@ -34,6 +34,7 @@ public final class LeadershipLoop {
     private final Clock clock;
     private final Runnable ready;
     private final Web web;
+    private final Reloads reloads;
     private final Object starting = new Object();
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
@@ -43,8 +44,10 @@ public final class LeadershipLoop {
     private record Turn(Bot bot, Runnable whenQuiet) {}
 
     /// - `ready`: called at the start of each turn as leader, once the bot is listening
-    public LeadershipLoop(Configuration configuration, Access access, Clock clock, Web web, Runnable ready) {
+    public LeadershipLoop(
+            Configuration configuration, Access access, Clock clock, Web web, Reloads reloads, Runnable ready) {
         this.web = web;
+        this.reloads = reloads;
         this.configuration = configuration;
         this.access = access;
         this.clock = clock;
@@ -53,7 +56,7 @@ public final class LeadershipLoop {
 
     /// For a configuration without `http`.
     LeadershipLoop(Configuration configuration, Access access, Clock clock, Runnable ready) {
-        this(configuration, access, clock, new Web(), ready);
+        this(configuration, access, clock, new Web(), new Reloads(clock), ready);
     }
 
     /// Blocks until the loop is ended or a lone bot's disk fails. One of several bots takes all its turns in this
@@ -111,6 +114,7 @@ public final class LeadershipLoop {
             turn.set(made);
             made.bot().start(this::endStandby);
             ready.run();
+            reloads.listening(configuration);
         }
     }
 
@@ -122,7 +126,7 @@ public final class LeadershipLoop {
                         + " Keep this record as evidence. Then restore an intact backup, or set `store` to a"
                         + " new, empty one.");
             });
-            return new Turn(Bot.wired(configuration, store, access, clock, web), whenQuiet);
+            return new Turn(Bot.wired(configuration, store, access, clock, web, reloads), whenQuiet);
         } catch (RuntimeException e) {
             store.journal().close();
             whenQuiet.run();
@@ -163,6 +167,7 @@ public final class LeadershipLoop {
             var made = new StandbyListener(configuration, election.whileStandingBy(), election::leader, clock);
             standbyListener.set(made);
             made.listen();
+            reloads.listening(configuration);
         }
         var term = election.await();
         Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::readToTheEnd);

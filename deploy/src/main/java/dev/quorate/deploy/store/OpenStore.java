@@ -3,8 +3,10 @@ package dev.quorate.deploy.store;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.journal.Backup;
 import dev.quorate.journal.Lease;
 import dev.quorate.journal.PostgresqlJournal;
+import dev.quorate.journal.Restore;
 import dev.quorate.journal.SightingFiles;
 import dev.quorate.journal.SpoolFolder;
 import dev.quorate.journal.SqlJournal;
@@ -53,6 +55,25 @@ public record OpenStore(SqlJournal journal, Path folder, Optional<Lease> lease) 
             case Store.Sqlite(var file) -> SqliteJournal.openForReading(file);
             case Store.Postgresql(var address, var password, var key, _, _) ->
                 PostgresqlJournal.openForReading(address, read(password), key.map(OpenStore::read));
+        };
+    }
+
+    /// Returns the key that signs the record, if it has one.
+    public static Optional<String> key(Store store) {
+        return switch (store) {
+            case Store.Sqlite(var file) -> Backup.keyOf(file);
+            case Store.Postgresql shared -> shared.key().map(OpenStore::read);
+        };
+    }
+
+    /// Returns the folder that the store from before was moved to, if any.
+    public static Optional<Path> restore(Store store, Restore restore) {
+        return switch (store) {
+            case Store.Sqlite(var file) -> restore.into(file);
+            case Store.Postgresql shared -> {
+                restore.into(shared.address(), read(shared.password()), key(shared));
+                yield Optional.empty();
+            }
         };
     }
 

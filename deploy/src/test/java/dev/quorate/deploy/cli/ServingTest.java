@@ -11,8 +11,11 @@ import dev.quorate.deploy.Main;
 import dev.quorate.deploy.config.ConfigurationFolder;
 import dev.quorate.journal.SqliteJournal;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -21,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -110,6 +114,43 @@ final class ServingTest {
             reload(folder, ConfigurationFolder.CONSOLE_ONLY.replace("chat.sock", "quorate.yaml/chat.sock"));
             assertThat(linesUntil(reader, "ready,").getLast()).endsWith("other.sock");
         }
+    }
+
+    @Test
+    void a_reload_that_is_not_applied_fails_and_status_says_so_until_one_is() throws IOException {
+        var folder = ConfigurationFolder.in(temporary);
+        var good = ConfigurationFolder.CONSOLE_ONLY;
+        try (var reader = bot.inputReader()) {
+            linesUntil(reader, "ready,");
+            for (var wrong : Map.of(
+                            good.replace("quorate.db", "elsewhere/other.db"),
+                            "`store` has changed",
+                            good.replace("chat.sock", "quorate.yaml/chat.sock"),
+                            "I cannot open a socket",
+                            good + "colour: red\n",
+                            "colour: unknown key")
+                    .entrySet()) {
+                folder.write(wrong.getKey());
+                assertThat(quorate(1, "reload", "--config", folder.file().toString()))
+                        .contains(wrong.getValue());
+                assertThat(status()).contains("My configuration was not reloaded", wrong.getValue());
+            }
+
+            folder.write(good);
+            quorate(0, "reload", "--config", folder.file().toString());
+            assertThat(status()).doesNotContain("not reloaded");
+        }
+    }
+
+    private String status() {
+        return quorate(0, "chat", "--socket", temporary.resolve("chat.sock").toString(), "-c", "status");
+    }
+
+    private static String quorate(int exit, String... words) {
+        var out = new ByteArrayOutputStream();
+        var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+        assertThat(new Cli(stream, stream).run(words)).as("%s", out).isEqualTo(exit);
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     @Test

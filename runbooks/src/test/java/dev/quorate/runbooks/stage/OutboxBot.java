@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.engine.Continuity;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
 import dev.quorate.core.notice.Notice;
@@ -118,8 +119,12 @@ public final class OutboxBot implements ChatPort.Queued, People, AutoCloseable {
     }
 
     public void returns() {
+        returns(Continuity.UNKNOWN);
+    }
+
+    public void returns(Continuity continuity) {
         engine = opened();
-        engine.recover();
+        engine.recover(continuity);
     }
 
     @Override

@@ -1,0 +1,74 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.port.Clock;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// `quorate reload`, which is what `systemctl reload` runs.
+record ReloadCommand(Path config, Clock clock, Streams streams) implements Command {
+    static final Usage USAGE = Usage.of(
+                    "reload", """
+                    Makes the running bot apply its configuration again.
+                    Exits 1 and says why if the bot goes on with the configuration from before.\
+                    """, (given, clock, streams) -> new ReloadCommand(given.config(), clock, streams))
+            .with(Option.CONFIG)
+            .asIn("reload");
+
+    /// A bot that has just been started needs a moment to open its socket.
+    private static final Duration STARTING = Duration.ofSeconds(10);
+
+    private static final Duration ANSWER = ReloadSocket.LONGEST.plusSeconds(5);
+    private static final int LONGEST_ANSWER = 64 * 1024;
+
+    @Override
+    public int run() throws InterruptedException {
+        var socket = ReloadSocket.find(config);
+        try (var channel = connect(socket)) {
+            return told(ask(channel));
+        } catch (IOException e) {
+            return streams.failed("not reloaded: no bot with " + config + " answers at " + socket + " ("
+                    + e.getMessage() + "). Run this with sudo. If `store` has changed, restart the bot.");
+        }
+    }
+
+    private SocketChannel connect(Path socket) throws IOException, InterruptedException {
+        var end = clock.elapsed().plus(STARTING);
+        while (Files.notExists(socket) && clock.elapsed().compareTo(end) < 0) {
+            clock.pause(Duration.ofMillis(100));
+        }
+        return SocketChannel.open(UnixDomainSocketAddress.of(socket));
+    }
+
+    private static String ask(SocketChannel channel) throws IOException, InterruptedException {
+        channel.write(ByteBuffer.wrap(new byte[] {'\n'}));
+        var answer = new FutureTask<>(() -> Channels.newInputStream(channel).readNBytes(LONGEST_ANSWER));
+        Thread.ofVirtual().start(answer);
+        try {
+            return new String(answer.get(ANSWER.toSeconds(), TimeUnit.SECONDS), StandardCharsets.UTF_8);
+        } catch (ExecutionException | TimeoutException _) {
+            return "";
+        }
+    }
+
+    private int told(String answer) {
+        if (answer.equals(ReloadSocket.RELOADED)) {
+            return streams.print(List.of("The bot has applied " + config + "."));
+        }
+        return streams.failed(
+                answer.isEmpty()
+                        ? "not reloaded: the bot has ended or does not answer. See its log."
+                        : "not reloaded. The people and rules from before still apply.\n" + answer);
+    }
+}

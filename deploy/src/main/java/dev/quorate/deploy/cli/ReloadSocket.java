@@ -1,0 +1,165 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.core.cluster.Fingerprint;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.Store;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The socket by which `quorate reload` has the bot reload and learns the outcome, which a signal cannot tell. The
+/// client
+/// sends one byte. The answer is `reloaded`, or one line for each cause. Only the bot's user and root can connect.
+final class ReloadSocket {
+    /// How long the bot tries. With the client's margin, that is within the 90 s that systemd gives a reload.
+    static final Duration LONGEST = Duration.ofSeconds(65);
+
+    static final String RELOADED = "reloaded";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReloadSocket.class);
+    private static final Path PACKAGED = Path.of("/run/quorate");
+    private static final Path OPEN_SOCKETS = Path.of("/proc/net/unix");
+
+    private final Path socket;
+    private volatile boolean listening;
+
+    private ReloadSocket(Path socket) {
+        this.socket = socket;
+    }
+
+    /// Prefers systemd's folder, which is known even if the file has become unreadable or names another store.
+    static ReloadSocket of(Path config, Store store) {
+        return new ReloadSocket(runtimeFolder().orElseGet(store::folder).resolve(name(config)));
+    }
+
+    /// Returns where the bot that was started with this file listens, or will once it has started. The file is asked
+    /// last,
+    /// because the bot must also hear of a file that is broken or names another store.
+    static Path find(Path config) {
+        var name = name(config);
+        return runtimeFolder()
+                .map(folder -> folder.resolve(name))
+                .or(() -> Optional.of(PACKAGED.resolve(name)).filter(Files::exists))
+                .or(() -> onlyOpen(name))
+                .orElseGet(() -> ConfigurationFile.readStore(config).folder().resolve(name));
+    }
+
+    /// Anybody can open a socket of this name, but only beside the bot's. So a second one makes both unusable.
+    private static Optional<Path> onlyOpen(String name) {
+        try {
+            var found = new String(Files.readAllBytes(OPEN_SOCKETS), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.endsWith("/" + name) && line.contains(" /"))
+                    .map(line -> Path.of(line.substring(line.indexOf(" /") + 1)))
+                    .distinct()
+                    .toList();
+            return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+        } catch (IOException | InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Path> runtimeFolder() {
+        return Optional.ofNullable(System.getenv("RUNTIME_DIRECTORY"))
+                .filter(folders -> folders.startsWith("/"))
+                .map(folders -> Path.of(folders.split(":", 2)[0]));
+    }
+
+    /// Bots with different files may share a folder.
+    private static String name(Path config) {
+        return "reload-"
+                + Fingerprint.sha256(config.toAbsolutePath().normalize().toString())
+                        .substring(0, 8) + ".sock";
+    }
+
+    /// A bot works without the socket. `quorate reload` then fails, and SIGHUP still works.
+    void listen(Supplier<List<String>> reload) {
+        try {
+            var channel = open();
+            listening = true;
+            Thread.ofPlatform().daemon().name("reload").start(() -> serve(channel, reload));
+        } catch (IOException e) {
+            LOG.warn("`quorate reload` cannot reach this bot at {}: {}. SIGHUP still works.", socket, e.getMessage());
+        }
+    }
+
+    private ServerSocketChannel open() throws IOException {
+        Files.createDirectories(
+                Objects.requireNonNull(socket.getParent()),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        if (Files.exists(socket)) {
+            clearDead();
+        }
+        var channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        try {
+            channel.bind(UnixDomainSocketAddress.of(socket));
+            Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-------"));
+            return channel;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    private void clearDead() throws IOException {
+        try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            throw new IOException("another bot listens there");
+        } catch (ConnectException _) {
+            Files.delete(socket);
+        }
+    }
+
+    private static void serve(ServerSocketChannel channel, Supplier<List<String>> reload) {
+        while (channel.isOpen()) {
+            try {
+                var client = channel.accept();
+                Thread.ofVirtual().name("reload").start(() -> answer(client, reload));
+            } catch (IOException e) {
+                LOG.warn("`quorate reload` cannot reach this bot any more. SIGHUP still works.", e);
+                return;
+            }
+        }
+    }
+
+    /// A second bot only connects to see whether this one lives, and asks nothing.
+    private static void answer(SocketChannel client, Supplier<List<String>> reload) {
+        try (client) {
+            if (client.read(ByteBuffer.allocate(1)) == 1) {
+                var causes = reload.get();
+                Channels.newOutputStream(client)
+                        .write((causes.isEmpty() ? RELOADED : String.join("\n", causes))
+                                .getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            LOG.debug("nobody waited for the outcome of the reload", e);
+        }
+    }
+
+    /// The process is ending, which closes the channel.
+    void close() {
+        try {
+            if (listening) {
+                Files.deleteIfExists(socket);
+            }
+        } catch (IOException e) {
+            LOG.debug("{} stays", socket, e);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.Checkpoint;
+import dev.quorate.deploy.config.Configuration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/// What a process carries from one configuration to the next: how the last reload ended, and where the record ended.
+/// It calls nothing under its lock, so any thread may use it at any time.
+public final class Reloads {
+    private static final Duration REMINDER = Duration.ofHours(1);
+    private static final int LONGEST_CAUSE = 400;
+
+    /// Within this time no other bot can have led, taken a denial and been rolled back.
+    private static final Duration AT_ONCE = Duration.ofSeconds(30);
+
+    private final Clock clock;
+    private Optional<Configuration> proven = Optional.empty();
+    private Optional<Attempt> attempt = Optional.empty();
+    private Optional<Failure> failure = Optional.empty();
+    private Optional<Left> left = Optional.empty();
+
+    /// When the rooms last heard of a failure, and of which; empty if they know of none.
+    private Optional<Told> told = Optional.empty();
+
+    /// - `givenUp`: whether the bot is going back to the configuration from before
+    private record Attempt(Configuration wanted, boolean givenUp, CompletableFuture<List<String>> outcome) {}
+
+    private record Failure(Instant at, List<String> causes) {}
+
+    private record Told(Failure failure, Duration at) {}
+
+    private record Left(Checkpoint end, Duration at) {}
+
+    public Reloads(Clock clock) {
+        this.clock = clock;
+    }
+
+    /// Returns the causes why it was not applied, or none. They are known once a bot listens again.
+    public synchronized Future<List<String>> begin(Configuration wanted) {
+        var outcome = new CompletableFuture<List<String>>();
+        attempt = Optional.of(new Attempt(wanted, false, outcome));
+        return outcome;
+    }
+
+    /// Notes that the file is not in force.
+    public synchronized void failed(List<String> causes) {
+        failure = Optional.of(new Failure(clock.now(), List.copyOf(causes)));
+    }
+
+    /// Notes that no bot came up with `tried`. Returns the last other configuration with which one did.
+    public synchronized Optional<Configuration> giveUp(Configuration tried, String cause) {
+        var before = proven.filter(one -> !one.equals(tried));
+        if (before.isPresent()) {
+            failed(List.of(cause));
+            attempt = attempt.map(one -> one.wanted().equals(tried) ? new Attempt(tried, true, one.outcome()) : one);
+        }
+        return before;
+    }
+
+    /// Notes that a bot listens with this configuration, as the leader or as a standby.
+    synchronized void listening(Configuration now) {
+        proven = Optional.of(now);
+        attempt.filter(one -> one.givenUp() || one.wanted().equals(now)).ifPresent(one -> {
+            failure = failure.filter(_ -> one.givenUp());
+            one.outcome().complete(failure.map(Failure::causes).orElse(List.of()));
+            attempt = Optional.empty();
+        });
+    }
+
+    /// Notes the last event of a bot that has stopped.
+    synchronized void leave(Checkpoint end) {
+        left = Optional.of(new Left(end, clock.elapsed()));
+    }
+
+    /// Returns that event to the next bot.
+    synchronized Optional<Checkpoint> leftAt() {
+        return left.map(Left::end);
+    }
+
+    /// Whether a record that ends here was handed over by a reload just now.
+    synchronized boolean isHandedOver(Checkpoint end) {
+        return attempt.isPresent()
+                && left.filter(last -> last.end().equals(end))
+                        .filter(last -> clock.elapsed().minus(last.at()).compareTo(AT_ONCE) < 0)
+                        .isPresent();
+    }
+
+    /// Returns what `status` says until a reload succeeds.
+    synchronized Optional<String> warning() {
+        return failure.map(last -> "My configuration was not reloaded at " + Utc.day(last.at())
+                + ". The people and rules from before still apply.\n"
+                + Escaped.cut(Escaped.line(last.causes().getFirst()), LONGEST_CAUSE)
+                + "\nWhen that is fixed, run `systemctl reload quorate` on my host.");
+    }
+
+    /// Returns what the rooms have not heard yet: a failure, its hourly reminder, or that it is over.
+    synchronized Optional<String> news() {
+        var now = clock.elapsed();
+        var before = told;
+        if (failure.isEmpty()) {
+            told = Optional.empty();
+            return before.map(_ -> "My configuration is reloaded now.");
+        }
+        if (before.filter(last -> failure.get().equals(last.failure()))
+                .filter(last -> now.minus(last.at()).compareTo(REMINDER) < 0)
+                .isPresent()) {
+            return Optional.empty();
+        }
+        told = Optional.of(new Told(failure.get(), now));
+        return warning();
+    }
+}

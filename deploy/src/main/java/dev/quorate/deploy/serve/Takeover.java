@@ -1,0 +1,55 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.engine.Continuity;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.store.LostEvents;
+import dev.quorate.journal.Bookmark;
+import dev.quorate.journal.SqlJournal;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Hands the record from whoever wrote it last to a starting engine, and says so if it has gone back in time.
+final class Takeover implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
+
+    /// Nobody is at a console while the bot starts, so `status` repeats the news.
+    private static final Duration IN_STATUS = Duration.ofDays(1);
+
+    private final SqlJournal journal;
+    private final Bookmark bookmark;
+    private final Reloads reloads;
+
+    Takeover(SqlJournal journal, Bookmark bookmark, Reloads reloads) {
+        this.journal = journal;
+        this.bookmark = bookmark;
+        this.reloads = reloads;
+    }
+
+    /// The evidence is given up last, so that a crash in between finds it again.
+    void recover(Engine engine, Clock clock) {
+        var lost = LostEvents.in(journal, bookmark, reloads.leftAt());
+        if (lost.isPresent()) {
+            LOG.warn("the record has gone back in time: {}", lost.get());
+            engine.announce("My record has gone back in time. " + lost.get()
+                    + " Later runs and denials are missing from it. Plans that were open are void, and runs that had"
+                    + " changed something wait for a person.\nSay `status`, then `diagnose`.");
+            engine.recover(Continuity.WENT_BACK);
+            journal.acceptOlderCopy(clock.now());
+        } else {
+            engine.recover(reloads.isHandedOver(journal.end()) ? Continuity.UNBROKEN : Continuity.UNKNOWN);
+        }
+        journal.follow(bookmark);
+        var noticed = journal.acceptedAt();
+        engine.warnInStatus(() -> noticed.filter(at -> clock.now().isBefore(at.plus(IN_STATUS)))
+                .map(at -> "My record has gone back in time; I noticed that at " + Utc.day(at)
+                        + ". It may lack runs and denials from before then."));
+    }
+
+    @Override
+    public void close() {
+        bookmark.kept().ifPresent(reloads::leave);
+    }
+}

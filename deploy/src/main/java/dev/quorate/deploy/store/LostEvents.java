@@ -1,0 +1,37 @@
+package dev.quorate.deploy.store;
+
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.run.Checkpoint;
+import dev.quorate.deploy.config.Store;
+import dev.quorate.journal.Bookmark;
+import dev.quorate.journal.SqlJournal;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Tells whether a record is an older copy, where anything shows it.
+public final class LostEvents {
+    private LostEvents() {}
+
+    public static Bookmark bookmark(Store store) {
+        return Bookmark.below(
+                store.folder(),
+                switch (store) {
+                    case Store.Sqlite(var file) -> String.valueOf(file.getFileName());
+                    case Store.Postgresql shared -> shared.address().database();
+                });
+    }
+
+    /// Returns the evidence as whole sentences.
+    ///
+    /// - `remembered`: the last event that this process wrote
+    public static Optional<String> in(SqlJournal journal, Bookmark bookmark, Optional<Checkpoint> remembered) {
+        var restored = journal.backedUpAt().map(at -> "It is a backup from " + Utc.day(at) + ".");
+        var missing = Stream.concat(remembered.stream(), bookmark.read().stream())
+                .filter(last -> !journal.has(last))
+                .findFirst()
+                // Another bot may have dealt with the loss since this one last led.
+                .filter(_ -> journal.acceptedAt().filter(bookmark::isOlderThan).isEmpty())
+                .map(last -> "It lacks event " + last.position() + ", which was written from this machine.");
+        return Stream.concat(restored.stream(), missing.stream()).reduce((one, other) -> one + " " + other);
+    }
+}

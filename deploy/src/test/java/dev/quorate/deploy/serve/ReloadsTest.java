@@ -1,0 +1,35 @@
+package dev.quorate.deploy.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ReloadsTest {
+    @Test
+    void the_rooms_hear_of_a_failed_reload_at_once_then_hourly_and_once_that_it_is_over(@TempDir Path folder) {
+        var clock = new SettableClock(Instant.EPOCH);
+        var reloads = new Reloads(clock);
+        var read = ConfigurationFile.read(ConfigurationFolder.in(folder).write(ConfigurationFolder.CONSOLE_ONLY));
+        assertThat(reloads.news()).isEmpty();
+
+        reloads.failed(List.of("line 3 is wrong"));
+        assertThat(reloads.news().orElseThrow()).contains("line 3 is wrong");
+        reloads.listening(read);
+        assertThat(reloads.news()).isEmpty();
+        clock.advance(Duration.ofHours(1));
+        assertThat(reloads.news()).isEqualTo(reloads.warning()).isPresent();
+
+        var _ = reloads.begin(read);
+        reloads.listening(read);
+        assertThat(reloads.news()).contains("My configuration is reloaded now.");
+        assertThat(reloads.news()).isEmpty();
+    }
+}
