@@ -9,6 +9,7 @@ import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +23,17 @@ public final class SshTunnel implements Tunnel {
         /// The member's own host connects to the endpoint.
         HOST,
         /// The member's own host connects to the endpoint's port on 127.0.0.1.
-        LOOPBACK
+        LOOPBACK;
+
+        /// What the tunnel's end connects to.
+        public Url dialing(Url endpoint) {
+            return this == LOOPBACK ? new Url(endpoint.scheme(), "127.0.0.1", endpoint.port()) : endpoint;
+        }
+
+        /// As the configuration has it.
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     private final SshSettings settings;
@@ -42,7 +53,7 @@ public final class SshTunnel implements Tunnel {
 
     @Override
     public Url farEnd(Url endpoint) {
-        return end == End.LOOPBACK ? new Url(endpoint.scheme(), "127.0.0.1", endpoint.port()) : endpoint;
+        return end.dialing(endpoint);
     }
 
     @Override

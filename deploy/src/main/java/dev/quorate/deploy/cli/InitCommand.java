@@ -5,7 +5,6 @@ import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.Configuration;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.setup.CannotSetUp;
-import dev.quorate.deploy.setup.Discovery;
 import dev.quorate.deploy.setup.Hints;
 import dev.quorate.deploy.setup.Setup;
 import java.nio.file.Path;
@@ -22,17 +21,19 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
     private static final Option<String> PEOPLE =
             Option.text("--people", "LOGINS", "Who may ask and approve, separated by commas.");
     private static final Option<String> SSH_USER =
-            Option.text("--ssh-user", "USER", "The login on the hosts. Default: from ~/.ssh/config.");
+            Option.text("--ssh-user", "USER", "An existing login on the hosts. Default: a new user, quorate-bot.");
     private static final Option<String> TRUST =
             Option.text("--trust", "FINGERPRINTS", "The host keys to pin, as SHA256:..., separated by commas.");
     private static final Option<Boolean> NO_SSH =
             Option.flag("--no-ssh", "Use only etcd's API. Never log in to a host.");
+    private static final Option<String> TUNNEL =
+            Option.text("--tunnel", "END", "Reach etcd through SSH, from: jump, host or loopback.");
     private static final Operand ENDPOINT = Operand.optional("ENDPOINT", "One member. Quorate finds the others.");
 
     static final Usage USAGE = Usage.of(
                     "init", "Finds your cluster and writes the configuration. Changes no host.", InitCommand::new)
             .with(EtcdOptions.ALL)
-            .with(CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH)
+            .with(CONFIG, NAME, PEOPLE, SSH_USER, TRUST, NO_SSH, TUNNEL)
             .taking(ENDPOINT)
             .asIn(
                     "init 10.0.1.1:2379",
@@ -45,16 +46,16 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
         var config = given.get(CONFIG).orElse(Setup.isRoot() ? Usage.CONFIG : Path.of("quorate.yaml"));
         var setup = new Setup(config, config.equals(Usage.CONFIG), choices(), System.getenv(), streams.dialog());
         streams.print(List.of("Looking for etcd ..."));
-        var written = setup.write(new Discovery(hints(), System.getenv(), streams.dialog(), clock).find());
+        var written = setup.write(hints(), clock);
         var read = ConfigurationFile.read(config);
         var check = new CheckCommand(Optional.of(config), List.of(), false, clock, streams);
         // Skips premature findings: the hosts do not have the new key yet, and the service creates the console's
         // folder.
-        check.print(check.findings(withoutLogins(read), Optional.empty()).stream()
+        check.print(check.findings(withoutLogins(read, written.tunneled()), Optional.empty()).stream()
                 .filter(finding -> !finding.what().startsWith("host ")
                         && !(written.forService() && finding.what().startsWith("console ")))
                 .toList());
-        return streams.print(next(written, config));
+        return streams.print(next(written, config, given.get(SSH_USER).isPresent()));
     }
 
     private Hints hints() {
@@ -67,13 +68,19 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
 
     private Setup.Choices choices() {
         return new Setup.Choices(
-                given.get(NAME), given.get(PEOPLE), given.get(SSH_USER), given.get(TRUST), given.has(NO_SSH));
+                given.get(NAME),
+                given.get(PEOPLE),
+                given.get(SSH_USER),
+                given.get(TRUST),
+                given.has(NO_SSH),
+                given.get(TUNNEL));
     }
 
-    private static Configuration withoutLogins(Configuration read) {
+    private static Configuration withoutLogins(Configuration read, boolean tunneled) {
         return new Configuration(
                 read.store(),
                 read.clusters().stream()
+                        .filter(_ -> !tunneled)
                         .map(one ->
                                 new ClusterSettings(one.inventory(), one.tls(), one.auth(), Optional.empty(), Map.of()))
                         .toList(),
@@ -85,13 +92,22 @@ record InitCommand(Arguments given, Clock clock, Streams streams) implements Com
                 read.watch());
     }
 
-    private static List<String> next(Setup.Written written, Path config) {
+    private static List<String> next(Setup.Written written, Path config, boolean hasUser) {
         var lines = new ArrayList<String>();
         written.grant()
                 .ifPresent(command -> lines.addAll(List.of(
                         "",
-                        "I have changed no host. The next command gives the bot root on them. It adds the bot's key to"
-                                + " these logins, and allows them sudo without a password:",
+                        "I have changed no host. Run the next command on this machine. It gives the bot root on the"
+                                + " hosts: "
+                                + (hasUser
+                                        ? "it adds the bot's key to these logins, and allows them"
+                                        : "it adds the user quorate-bot, and allows it")
+                                + " sudo without a password. The key works only from the address that each host sees"
+                                + " now."
+                                + (written.hasJumpHosts()
+                                        ? " A jump host gets the user quorate-jump, who can only forward to these"
+                                                + " hosts."
+                                        : ""),
                         "  " + command)));
         lines.addAll(List.of(
                 "",

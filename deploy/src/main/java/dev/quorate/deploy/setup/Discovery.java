@@ -6,10 +6,12 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Tunnel;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.etcd.EtcdAccess;
 import dev.quorate.etcd.EtcdByGeneration;
+import dev.quorate.etcd.EventLoops;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
 /// settings.
 public final class Discovery {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration THROUGH_SSH = Duration.ofSeconds(12);
     static final int MOST_ENDPOINTS = 20;
     private static final Map<String, String> OF_ETCDCTL_2 = Map.of(
             "ETCDCTL_ENDPOINT",
@@ -46,13 +50,7 @@ public final class Discovery {
     private final Dialog dialog;
     private final Clock clock;
 
-    /// `inventory` says how the person logs in on the hosts.
-    public record Found(
-            List<Url> endpoints, ClusterId id, Version version, EtcdAccess access, AnsibleInventory inventory) {
-        public Found(List<Url> endpoints, ClusterId id, Version version, EtcdAccess access) {
-            this(endpoints, id, version, access, AnsibleInventory.NONE);
-        }
-    }
+    public record Found(List<Url> endpoints, ClusterId id, Version version, EtcdAccess access) {}
 
     public Discovery(Hints hints, Map<String, String> environment, Dialog dialog, Clock clock) {
         this.hints = hints;
@@ -72,30 +70,56 @@ public final class Discovery {
         variables.putAll(environment);
     }
 
+    /// Connects only directly.
     public Found find() throws CannotSetUp {
         var tls = tls();
-        var inventory = FromInventory.read(hints, dialog);
-        var urls = urls(tls.isPresent(), inventory);
+        return find(urls(tls.isPresent(), FromInventory.read(hints, dialog)), tls, List.of(Optional.empty()));
+    }
+
+    /// Returns where to look, for those who choose the ways.
+    List<Url> urls(AnsibleInventory inventory) throws CannotSetUp {
+        return urls(tls().isPresent(), inventory);
+    }
+
+    Found find(List<Url> urls, List<Optional<Tunnel>> ways) throws CannotSetUp {
+        return find(urls, tls(), ways);
+    }
+
+    private Found find(List<Url> urls, Optional<EtcdAccess.Tls> tls, List<Optional<Tunnel>> ways) throws CannotSetUp {
         var login = login();
         var failures = new ArrayList<EndpointView.Silent>();
-        for (var url : urls) {
-            var access = access(tls.filter(_ -> url.scheme().equals("https")), login);
-            var view = look(url, access);
-            if (login.isEmpty() && isDenied(view)) {
-                login = Optional.of(asked("root"));
-                access = access(access.tls(), login);
-                view = look(url, access);
-            }
-            switch (view) {
-                case EndpointView.Answered one -> {
-                    return new Found(
-                            endpoints(one, urls, access),
-                            one.status().clusterId(),
-                            one.status().version(),
-                            access,
-                            inventory);
+        for (var way : ways) {
+            var late = new HashSet<String>();
+            for (var url : urls) {
+                if (late.contains(url.host() + ":" + url.port())) {
+                    continue;
                 }
-                case EndpointView.Silent silent -> failures.add(silent);
+                var access = access(tls.filter(_ -> url.scheme().equals("https")), login, way);
+                var view = look(url, access);
+                if (login.isEmpty() && isDenied(view)) {
+                    login = Optional.of(asked("root"));
+                    access = access(access.tls(), login, way);
+                    view = look(url, access);
+                }
+                switch (view) {
+                    case EndpointView.Answered one -> {
+                        return new Found(
+                                endpoints(one, urls, access),
+                                one.status().clusterId(),
+                                one.status().version(),
+                                access);
+                    }
+                    case EndpointView.Silent silent -> {
+                        failures.add(silent);
+                        // Through SSH, the other scheme would only wait as long again.
+                        if (way.isPresent() && silent.kind() == EndpointView.Silence.TIMEOUT) {
+                            late.add(url.host() + ":" + url.port());
+                        }
+                    }
+                }
+            }
+            if (failures.stream().anyMatch(one -> isDenied(one) || one.kind() == EndpointView.Silence.TLS)) {
+                break;
             }
         }
         throw new CannotSetUp(why(failures, tls.isPresent()), false);
@@ -106,14 +130,15 @@ public final class Discovery {
     }
 
     /// The folder is a dummy, because discovery saves no snapshot.
-    private static EtcdAccess access(Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login) {
-        return new EtcdAccess(tls, login, Path.of("/nonexistent"));
+    private static EtcdAccess access(
+            Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<Tunnel> way) {
+        return new EtcdAccess(tls, login, Path.of("/nonexistent"), new EventLoops(), way);
     }
 
     private EndpointView look(Url url, EtcdAccess access) {
         try (var _ = dialog.waiting("asking " + url);
                 var etcd = new EtcdByGeneration(access, clock)) {
-            return etcd.look(url, DEADLINE);
+            return etcd.look(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
         }
     }
 
@@ -130,7 +155,12 @@ public final class Discovery {
                 + switch (telling.kind()) {
                     case TLS -> "give --cacert, --cert and --key, or --certs /etc/kubernetes/pki/etcd";
                     case DENIED -> "give --user and --password-file for an etcd user with the role root";
-                    case REFUSED, TIMEOUT, OTHER, TUNNEL -> "name a running member, as in --endpoints 10.0.1.1:2379";
+                    case TUNNEL ->
+                        "your own ssh must get through without asking. Log in once by hand, use ssh-add, and run sudo"
+                                + " with --preserve-env=SSH_AUTH_SOCK";
+                    case REFUSED, TIMEOUT, OTHER ->
+                        "name a running member, as in --endpoints 10.0.1.1:2379. If its port is closed, `init --tunnel"
+                                + " host` or `--tunnel loopback` goes through SSH";
                 };
     }
 

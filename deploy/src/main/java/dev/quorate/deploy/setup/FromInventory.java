@@ -5,13 +5,11 @@ import dev.quorate.core.notice.Escaped;
 import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.ansible.BadInventory;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// What `init` takes from an Ansible inventory: where etcd is, and how the person logs in there.
 final class FromInventory {
@@ -82,17 +80,6 @@ final class FromInventory {
                 .flatMap(List::stream)
                 .filter(option -> all.stream().allMatch(options -> options.contains(option)))
                 .toList();
-    }
-
-    /// The person's keys, as arguments for a pasted `ssh`. It tries each on every host, and expands `~` itself.
-    static String keys(Collection<OpenSsh.Login> logins) {
-        return logins.stream()
-                .flatMap(login -> login.options().stream())
-                .filter(option -> option.matches("(?i)-oIdentityFile=.*"))
-                .map(option -> option.split("=", 2)[1].replace("\"", ""))
-                .distinct()
-                .map(key -> " -i '" + key.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining());
     }
 
     private void say(String line) {

@@ -15,9 +15,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Runs OpenSSH's own programs, because only they read `~/.ssh/config` as the user's `ssh` does. None logs in.
+/// Runs OpenSSH's own programs, because only they read `~/.ssh/config` as the user's `ssh` does.
 record OpenSsh(Map<String, String> environment) {
     private static final int SECONDS = 15;
     private static final String READING = "debug1: Reading configuration data ";
@@ -37,27 +38,75 @@ record OpenSsh(Map<String, String> environment) {
     }
 
     Login login(Address host, Optional<String> user, Address called, List<String> options) throws InterruptedException {
-        var direct = settings(called.value(), options);
-        var name = alias(called, direct).orElse(called.value());
-        var said = name.equals(called.value()) ? direct : settings(name, options);
+        return loginAs(host, alias(called, settings(called.value(), options)).orElse(called.value()), user, options);
+    }
+
+    Login loginAs(Address host, String name, Optional<String> user, List<String> options) throws InterruptedException {
+        var said = settings(name, options);
         return new Login(
                 host,
                 name,
-                user.or(() -> value(said, "user " + Setup.LOGIN)).orElse("root"),
+                user.or(() -> value(said, "user \\w[\\w.@-]{0,63}")).orElse("root"),
                 Integer.parseInt(value(said, "port \\d{1,5}").orElse("22")),
                 options);
     }
 
-    /// Under sudo it is the person's configuration that counts, and `ssh` reads it with the person's rights.
-    private List<String> settings(String name, List<String> options) throws InterruptedException {
-        var person = environment.getOrDefault("SUDO_USER", "");
-        var own = Path.of(environment.getOrDefault("HOME", "/"), ".ssh/config");
-        var ssh = !person.isEmpty() && Setup.isRoot()
-                ? List.of("runuser", "-u", person, "--", "ssh")
-                : Files.exists(own) ? List.of("ssh", "-F", own.toString()) : List.of("ssh");
-        return run(Stream.of(ssh, options, List.of("-vG", name))
+    List<String> settings(String name, List<String> options) throws InterruptedException {
+        return run(Stream.of(asPerson(), options, List.of("-vG", name))
                 .flatMap(List::stream)
                 .toArray(String[]::new));
+    }
+
+    /// Under sudo it is the person's configuration that counts, and `ssh` reads it with the person's rights.
+    private List<String> asPerson() {
+        var person = environment.getOrDefault("SUDO_USER", "");
+        var own = Path.of(environment.getOrDefault("HOME", "/"), ".ssh/config");
+        return !person.isEmpty() && Setup.isRoot()
+                ? List.of("runuser", "-u", person, "--", "ssh")
+                : Files.exists(own) ? List.of("ssh", "-F", own.toString()) : List.of("ssh");
+    }
+
+    /// The command that logs in there as the person, and joins its stdin and stdout to `place`. It asks nothing. The
+    /// first value of an option wins, so a ProxyCommand of an inventory never runs.
+    List<String> forwarding(Route from, String place) {
+        return forwarding(asPerson(), from, place);
+    }
+
+    private List<String> forwarding(List<String> ssh, Route from, String place) {
+        // Only root can use runuser, and an inner command already runs as the person.
+        var inner = ssh.getFirst().equals("ssh") ? ssh : List.of("ssh");
+        var login = from.login();
+        return Stream.of(
+                        ssh,
+                        List.of(
+                                proxy(inner, from),
+                                "-oBatchMode=yes",
+                                "-oConnectTimeout=5",
+                                "-oControlMaster=no",
+                                "-oUser=" + login.user()),
+                        login.options().stream()
+                                .filter(option -> !isProxy(option))
+                                .toList(),
+                        List.of("-W", place, login.name()))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    static boolean isProxy(String option) {
+        return option.matches("(?is)-oProxy.*");
+    }
+
+    private String proxy(List<String> ssh, Route to) {
+        return "-oProxyCommand="
+                + to.jump()
+                        .map(jump -> forwarding(ssh, jump, to.place()).stream()
+                                .map(word -> quoted(word).replace("%", "%%"))
+                                .collect(Collectors.joining(" ")))
+                        .orElse("none");
+    }
+
+    static String quoted(String word) {
+        return word.matches("[\\w@=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /// Most people write `Host etcd1` with a `HostName`, which `ssh` does not find by the address. It names its files.
@@ -94,35 +143,67 @@ record OpenSsh(Map<String, String> environment) {
         }
     }
 
-    private static Optional<String> value(List<String> lines, String pattern) {
+    static Optional<String> value(List<String> lines, String pattern) {
         return lines.stream()
                 .filter(line -> line.matches(pattern))
                 .map(line -> line.split(" ", 2)[1])
                 .findFirst();
     }
 
+    Optional<HostKey> key(Route route) throws IOException, InterruptedException {
+        var lines = route.jump().isPresent() ? shownBehindJump(route) : scanned(route);
+        return lines.stream()
+                .filter(OpenSsh::isKey)
+                .sorted()
+                .findFirst()
+                .map(line -> line.split(" ", 3))
+                .map(words -> new HostKey(route.pinnedAs() + " " + words[1] + " " + words[2], fingerprint(words[2])));
+    }
+
+    private static boolean isKey(String line) {
+        return line.matches("[^#\\s]+ \\S+ AAAA[A-Za-z0-9+/=]+");
+    }
+
     /// Scans one key type at a time, because sshd counts each connection without a login against our address.
-    Optional<HostKey> key(Login login) throws InterruptedException {
+    private static List<String> scanned(Route route) throws InterruptedException {
+        var port = Integer.toString(route.login().port());
         for (var kinds : List.of("ed25519", "ecdsa,rsa")) {
-            var line = run(
-                            "ssh-keyscan",
-                            "-T",
-                            "3",
-                            "-t",
-                            kinds,
-                            "-p",
-                            Integer.toString(login.port()),
-                            login.host().value())
-                    .stream()
-                    .filter(one -> one.matches("[^#\\s]+ \\S+ AAAA[A-Za-z0-9+/=]+"))
-                    .sorted()
-                    .findFirst();
-            if (line.isPresent()) {
-                return Optional.of(
-                        new HostKey(line.get(), fingerprint(line.get().split(" ", 3)[2])));
+            var lines = run(
+                    "ssh-keyscan",
+                    "-T",
+                    "3",
+                    "-t",
+                    kinds,
+                    "-p",
+                    port,
+                    route.address().value());
+            if (lines.stream().anyMatch(OpenSsh::isKey)) {
+                return lines;
             }
         }
-        return Optional.empty();
+        return List.of();
+    }
+
+    /// ssh-keyscan knows no jump host. So `ssh` notes the key in a file of ours, and offers no login.
+    private List<String> shownBehindJump(Route route) throws IOException, InterruptedException {
+        var noted = Files.createTempFile("quorate-host-key-", "");
+        try {
+            run(
+                    "ssh",
+                    "-F/dev/null",
+                    proxy(asPerson(), route),
+                    "-oUserKnownHostsFile=\"" + noted + "\"",
+                    "-oGlobalKnownHostsFile=/dev/null",
+                    "-oStrictHostKeyChecking=no",
+                    "-oPreferredAuthentications=none",
+                    "-oBatchMode=yes",
+                    "-oConnectTimeout=10",
+                    "-N",
+                    route.address().value());
+            return lines(noted);
+        } finally {
+            Files.deleteIfExists(noted);
+        }
     }
 
     private static String fingerprint(String key) {

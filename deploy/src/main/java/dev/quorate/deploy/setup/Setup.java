@@ -3,15 +3,16 @@ package dev.quorate.deploy.setup;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.ansible.AnsibleInventory;
 import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.host.SshTunnel;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,15 +29,21 @@ public final class Setup {
             Optional<String> people,
             Optional<String> sshUser,
             Optional<String> trusted,
-            boolean noSsh) {}
+            boolean noSsh,
+            Optional<String> tunnel) {}
 
-    /// `grant` is the command that gives the bot its login on the hosts.
-    public record Written(List<String> people, Optional<String> grant, boolean forService) {}
+    /// `grant` is the command that gives the bot its login on the hosts. If `tunneled`, it cannot see etcd before that.
+    public record Written(List<String> people, Optional<String> grant, boolean forService, boolean tunneled) {
+        public boolean hasJumpHosts() {
+            return grant.filter(line -> line.contains(Grant.ON_JUMP_HOSTS)).isPresent();
+        }
+    }
 
     private final Path config;
     private final Choices choices;
     private final Map<String, String> environment;
     private final Dialog dialog;
+    private final OpenSsh ssh;
     private final Optional<UserPrincipal> service;
     private final NewFiles files;
     private final StringBuilder text = new StringBuilder();
@@ -56,10 +63,16 @@ public final class Setup {
             throw new CannotSetUp(
                     "--name and --ssh-user may only contain letters, digits, dots, dashes and underscores.");
         }
+        if (choices.tunnel()
+                .filter(end -> choices.noSsh() || !end.matches("jump|host|loopback"))
+                .isPresent()) {
+            throw new CannotSetUp("--tunnel takes jump, host or loopback, and does not go with --no-ssh.");
+        }
         this.config = config;
         this.choices = choices;
         this.environment = environment;
         this.dialog = dialog;
+        this.ssh = new OpenSsh(environment);
         this.service = packaged && isRoot() ? user(SecretFile.SERVICE_USER) : Optional.empty();
         this.files = new NewFiles(config, service);
     }
@@ -81,7 +94,20 @@ public final class Setup {
         }
     }
 
-    public Written write(Discovery.Found found) throws CannotSetUp, InterruptedException {
+    /// Finds the cluster, through SSH if need be, and writes its configuration.
+    public Written write(Hints hints, Clock clock) throws CannotSetUp, InterruptedException {
+        var inventory = FromInventory.read(hints, dialog);
+        var routes = routes(inventory);
+        var discovery = new Discovery(hints, environment, dialog, clock);
+        var urls = discovery.urls(inventory);
+        return write(discovery.find(urls, Ways.to(urls, choices, ssh, routes)), routes);
+    }
+
+    Routes routes(AnsibleInventory inventory) {
+        return new Routes(ssh, new FromInventory(inventory, dialog), choices.sshUser(), dialog);
+    }
+
+    Written write(Discovery.Found found, Routes routes) throws CannotSetUp, InterruptedException {
         dialog.say("Found etcd " + found.version() + ", cluster " + found.id() + ": "
                 + found.endpoints().stream().map(Url::toString).collect(Collectors.joining(", ")));
         var people = people();
@@ -90,12 +116,12 @@ public final class Setup {
                     "store: sqlite:" + (service.isPresent() ? "/var/lib/quorate" : "state") + "/quorate.db",
                     "The record of all plans and runs. Snapshots are saved beside it.");
             cluster(found);
-            var grant = ssh(found);
+            var grant = ssh(found, routes);
             key(
                     "people:",
                     "Who may ask and approve. A repair takes two people. Recovering a lost cluster takes three.");
             people.forEach(login -> key(
-                    "  \"" + login.toLowerCase(Locale.ROOT) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
+                    "  \"" + nameOf(login) + "\": {unix: \"" + login + "\", groups: [etcd-oncall]}",
                     "A login on this machine; the group etcd-oncall may approve."));
             key("chats:", "Where people talk to the bot. Slack, Discord and Mattermost go here too.");
             key(
@@ -103,7 +129,8 @@ public final class Setup {
                     "For `quorate chat`; open to the group of the socket's folder.");
             files.write(text.toString());
             dialog.say("Wrote " + config + ".");
-            return new Written(people, grant, service.isPresent());
+            return new Written(
+                    people, grant, service.isPresent(), tunnelOf(found).isPresent());
         } catch (IOException e) {
             throw new CannotSetUp(config + " was not written (" + e.getMessage() + "); use sudo, or --config FILE");
         }
@@ -118,18 +145,19 @@ public final class Setup {
                 .strip()
                 .split("[,\\s]+", 0));
         if (logins.isEmpty()
-                || !logins.stream().allMatch(login -> login.matches("[A-Za-z][\\w.-]{0,31}"))
-                || logins.stream()
-                                .map(login -> login.toLowerCase(Locale.ROOT))
-                                .distinct()
-                                .count()
-                        < logins.size()) {
+                || !logins.stream().allMatch(login -> login.matches("[A-Za-z][\\w.-]{0,31}(@[\\w.-]{1,64})?"))
+                || logins.stream().map(Setup::nameOf).distinct().count() < logins.size()) {
             throw new CannotSetUp("Name each person's login once, as in alice,bob,carol.");
         }
         logins.stream()
                 .filter(login -> user(login).isEmpty())
                 .forEach(login -> dialog.say("  This machine has no login " + login + " yet."));
         return logins;
+    }
+
+    /// A directory's login, such as alice@corp.example, is the person alice.
+    private static String nameOf(String login) {
+        return login.replaceFirst("@.*", "").toLowerCase(Locale.ROOT);
     }
 
     private void cluster(Discovery.Found found) throws IOException, CannotSetUp {
@@ -145,6 +173,7 @@ public final class Setup {
                 "    cluster-id: \"" + found.id().hex() + "\"",
                 "Quorate refuses to plan for any other cluster. A restore changes the id.");
         key("    rooms: [\"console:ops\"]", "Where its plans are asked for and approved.");
+        key("    watch: true", "Look at it all the time, and tell its rooms what changes. This only reads.");
         if (found.endpoints().getFirst().scheme().equals("https")) {
             var tls = found.access()
                     .tls()
@@ -170,95 +199,111 @@ public final class Setup {
                 "A copy of " + from + ".");
     }
 
-    private Optional<String> ssh(Discovery.Found found) throws IOException, CannotSetUp, InterruptedException {
-        var ssh = new OpenSsh(environment);
-        var inventory = new FromInventory(found.inventory(), dialog);
-        var logins = new ArrayList<OpenSsh.Login>();
-        var pinned = new LinkedHashMap<OpenSsh.Login, String>();
+    private Optional<String> ssh(Discovery.Found found, Routes routes)
+            throws IOException, CannotSetUp, InterruptedException {
+        var pinning = new Pinning(ssh, dialog, choices.trusted());
+        var hosts = new ArrayList<Route>();
         if (!choices.noSsh()) {
             dialog.say(
                     "Repairs need a login on the hosts. On a host, `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`"
                             + " shows its key.");
             for (var host :
                     found.endpoints().stream().map(Url::address).distinct().toList()) {
-                var login = inventory.login(ssh, host, choices.sshUser());
-                logins.add(login);
-                confirmed(login, shown(ssh, login)).ifPresent(key -> pinned.put(login, key.line() + "\n"));
+                hosts.add(pinning.pin(routes.to(host)));
             }
         }
-        if (pinned.isEmpty() && !choices.noSsh() && choices.trusted().isPresent()) {
-            throw new CannotSetUp(
-                    "No host key matches --trust, so I wrote nothing. Compare the fingerprints above with those on the"
-                            + " hosts.");
-        }
+        var pinned = hosts.stream().filter(pinning::isPinned).toList();
         if (pinned.isEmpty()) {
-            dialog.say("No host key is pinned, so I cannot log in to the hosts. For a repair I will print commands for"
-                    + " you to run.");
-            if (!choices.noSsh()) {
-                dialog.say("For repairs, move " + config + " away and run this again, on a terminal or with --trust.");
-            }
-            key(
-                    "    # ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}",
-                    "With a login that may use sudo I repair the hosts myself.");
+            withoutSsh(found);
             return Optional.empty();
         }
-        logins.stream()
-                .filter(login -> !pinned.containsKey(login))
-                .forEach(login -> dialog.say(login.host()
+        hosts.stream()
+                .filter(host -> !pinned.contains(host))
+                .forEach(host -> dialog.say(host.address()
+                        + (host.jump().isPresent() ? " or its jump host" : "")
                         + " is not pinned, so I cannot repair it. To add it later, verify its"
                         + " fingerprint. Then add its `ssh-keyscan` line to known_hosts, and give the"
                         + " bot a login there."));
         var pair = ssh.newKey();
         logins(
-                logins,
+                hosts,
+                tunnelOf(found),
                 files.add("id_ed25519", pair.getFirst()),
-                files.add("known_hosts", String.join("", pinned.values())));
-        return Optional.of(grant(pinned.keySet(), pair.getLast()));
+                files.add("known_hosts", pinning.knownHosts()));
+        return Optional.of(
+                new Grant(pair.getLast(), choices.sshUser(), found.endpoints(), tunnelOf(found)).line(pinned));
     }
 
-    private Optional<OpenSsh.HostKey> shown(OpenSsh ssh, OpenSsh.Login login) throws InterruptedException {
-        try (var _ = dialog.waiting("asking " + login.host() + " for its key")) {
-            return ssh.key(login);
+    private static Optional<SshTunnel.End> tunnelOf(Discovery.Found found) {
+        return found.access()
+                .tunnel()
+                .flatMap(way -> way instanceof OwnSshTunnel own ? Optional.of(own.end()) : Optional.empty());
+    }
+
+    private void withoutSsh(Discovery.Found found) throws CannotSetUp {
+        if (!choices.noSsh() && choices.trusted().isPresent()) {
+            throw new CannotSetUp(
+                    "No host key matches --trust, so I wrote nothing. Compare the fingerprints above with those on the"
+                            + " hosts. A jump host needs its own.");
         }
+        if (tunnelOf(found).isPresent()) {
+            throw new CannotSetUp(
+                    "I reach etcd only through SSH, and no host key is pinned, so I wrote nothing. Run this"
+                            + " again on a terminal, or with --trust.");
+        }
+        dialog.say("No host key is pinned, so I cannot log in to the hosts. For a repair I will print commands for"
+                + " you to run.");
+        if (!choices.noSsh()) {
+            dialog.say("For repairs, move " + config + " away and run this again, on a terminal or with --trust.");
+        }
+        key(
+                "    # ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}",
+                "With a login that may use sudo I repair the hosts myself.");
     }
 
-    private Optional<OpenSsh.HostKey> confirmed(OpenSsh.Login login, Optional<OpenSsh.HostKey> key) {
-        dialog.say("  " + login.user() + "@" + login.host() + ", port " + login.port() + ": "
-                + key.map(OpenSsh.HostKey::fingerprint).orElse("ssh-keyscan gets no key"));
-        return key.filter(shown -> choices.trusted()
-                .map(list -> List.of(list.split("[,\\s]+", -1)).contains(shown.fingerprint()))
-                .orElseGet(() -> dialog.confirms("  Does this fingerprint match the one on the host?")));
-    }
-
-    private void logins(List<OpenSsh.Login> logins, String key, String knownHosts) {
-        var usual = logins.getFirst();
+    private void logins(List<Route> hosts, Optional<SshTunnel.End> tunnel, String key, String knownHosts) {
+        var usual = hosts.stream()
+                .filter(host -> host.jump().isPresent())
+                .findFirst()
+                .orElse(hosts.getFirst());
         key("    ssh:", "The login on the hosts. It is root there, through sudo.");
-        key("      user: \"" + usual.user() + "\"", "Who logs in.");
-        key("      port: " + usual.port(), "Where sshd listens.");
+        key("      user: \"" + choices.sshUser().orElse(Grant.ON_HOSTS) + "\"", "Who logs in.");
+        key("      port: " + usual.login().port(), "Where sshd listens.");
         key("      key: " + key, "The bot's own key.");
         key("      known-hosts: " + knownHosts, "The host keys that you confirmed. No other is trusted.");
-        var others =
-                logins.stream().filter(login -> !login.user().equals(usual.user()) || login.port() != usual.port());
+        if (usual.jump().isPresent()) {
+            key("      jump: " + jumps(usual), "The jump hosts, from this machine outward.");
+        }
+        tunnel.ifPresent(end -> key("      tunnel: " + end.word(), "etcd's API goes through SSH too."));
         key(
-                "    hosts: {"
-                        + others.map(login -> "\"" + login.host() + "\": {user: \"" + login.user() + "\", port: "
-                                        + login.port() + "}")
-                                .collect(Collectors.joining(", "))
-                        + "}",
+                hosts.stream()
+                        .flatMap(host -> differences(host, usual).stream())
+                        .collect(Collectors.joining(", ", "    hosts: {", "}")),
                 "Hosts with another login, and spare ones that may join.");
     }
 
-    private static String grant(Collection<OpenSsh.Login> logins, String publicKey) {
-        return "for host in "
-                + logins.stream()
-                        .map(login -> login.user() + "@"
-                                + (login.name().contains(":") ? "\\[" + login.name() + "\\]" : login.name())
-                                + ":" + login.port())
-                        .collect(Collectors.joining(" "))
-                + "; do ssh" + FromInventory.keys(logins)
-                + " -t ssh://$host 'umask 077; mkdir -p .ssh; printf \"\\nrestrict " + publicKey
-                + "\\n\" >>.ssh/authorized_keys; [ $USER = root ] || sudo -kn true"
-                + " || echo \"$USER ALL=(root) NOPASSWD: ALL\" | sudo tee -a /etc/sudoers.d/quorate'; done";
+    private static Optional<String> differences(Route host, Route usual) {
+        var keys = new ArrayList<String>();
+        if (!host.address().equals(host.login().host())) {
+            keys.add("address: \"" + host.address() + "\"");
+        }
+        if (host.login().port() != usual.login().port()) {
+            keys.add("port: " + host.login().port());
+        }
+        if (!jumps(host).equals(jumps(usual))) {
+            keys.add("jump: " + jumps(host));
+        }
+        return Optional.of("\"" + host.login().host() + "\": {" + String.join(", ", keys) + "}")
+                .filter(_ -> !keys.isEmpty());
+    }
+
+    private static String jumps(Route host) {
+        return host.jump().isEmpty()
+                ? "none"
+                : host.jumps().stream()
+                        .map(jump -> "\"" + Grant.ON_JUMP_HOSTS + "@" + jump.place() + "\"")
+                        .toList()
+                        .toString();
     }
 
     private void key(String line, String comment) {

@@ -45,7 +45,10 @@ final class SetupTest {
 
         assertThat(logins.stream().map(login -> login.user() + "@" + login.name() + ":" + login.port()))
                 .containsExactly("ubuntu@10.0.1.1:22", "admin@public2:2202", "core@10.0.1.3:22");
-        assertThat(FromInventory.keys(logins)).isEqualTo(" -i '~/keys/it'\\''s mine'");
+        var routes = new Routes(ssh, inventory, Optional.empty(), silent());
+        assertThat(new Grant("KEY", Optional.empty(), List.of(), Optional.empty())
+                        .line(List.of(routes.to(new Address("10.0.1.2")))))
+                .startsWith("for host in admin@public2:2202; do ssh '-oIdentityFile=\"~/keys/it'\\''s mine\"' -t");
     }
 
     @Test
@@ -63,9 +66,15 @@ final class SetupTest {
     void fingerprints_that_fit_no_host_leave_no_file() throws IOException, CannotSetUp {
         var config = folder.resolve("quorate.yaml");
         var choices = new Setup.Choices(
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of("SHA256:typo"), false);
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("SHA256:typo"),
+                false,
+                Optional.empty());
         var setup = new Setup(config, false, choices, withSshConfig("Port 1\n"), silent());
-        assertThatThrownBy(() -> setup.write(found(Optional.empty()))).hasMessageContaining("I wrote nothing");
+        assertThatThrownBy(() -> setup.write(found(Optional.empty()), setup.routes(AnsibleInventory.NONE)))
+                .hasMessageContaining("I wrote nothing");
         assertThat(config).doesNotExist();
     }
 
@@ -86,8 +95,12 @@ final class SetupTest {
     void what_is_written_can_be_read_has_a_comment_at_every_key_and_overwrites_nothing() throws Exception {
         var other = Files.writeString(folder.resolve("etcd-password"), "of somebody else");
         var config = folder.resolve("quorate.yaml");
-        setup(config).write(found(Optional.of(new EtcdAccess.Login("ro: \"ot", () -> "secret"))));
+        var setup = setup(config);
+        setup.write(
+                found(Optional.of(new EtcdAccess.Login("ro: \"ot", () -> "secret"))),
+                setup.routes(AnsibleInventory.NONE));
         assertThat(ConfigurationFile.read(config).clusters()).hasSize(1);
+        assertThat(ConfigurationFile.read(config).watch().onCall()).hasSize(1);
         assertThat(Files.readString(config).replaceAll("(?m)^ *#.*\n.*\n", "")).isEmpty();
         assertThat(other).hasContent("of somebody else");
         assertThat(folder.resolve("2-etcd-password")).hasContent("secret");
@@ -99,7 +112,12 @@ final class SetupTest {
                 config,
                 false,
                 new Setup.Choices(
-                        Optional.empty(), Optional.of("Alice, bob"), Optional.empty(), Optional.empty(), true),
+                        Optional.empty(),
+                        Optional.of("Alice, bob@corp.example"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        true,
+                        Optional.empty()),
                 Map.of(),
                 silent());
     }

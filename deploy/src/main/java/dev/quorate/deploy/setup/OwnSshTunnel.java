@@ -1,0 +1,171 @@
+package dev.quorate.deploy.setup;
+
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Tunnel;
+import dev.quorate.host.SshTunnel;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Reaches etcd with the person's own `ssh`, because the bot has no login yet. Each connection is one `ssh -W`.
+final class OwnSshTunnel implements Tunnel {
+    private static final int LONGEST_COMPLAINT = 8 << 10;
+
+    private final OpenSsh ssh;
+    private final Routes routes;
+    private final SshTunnel.End end;
+    private final Set<Process> running = ConcurrentHashMap.newKeySet();
+
+    OwnSshTunnel(OpenSsh ssh, Routes routes, SshTunnel.End end) {
+        this.ssh = ssh;
+        this.routes = routes;
+        this.end = end;
+    }
+
+    SshTunnel.End end() {
+        return end;
+    }
+
+    @Override
+    public Url farEnd(Url endpoint) {
+        return end.dialing(endpoint);
+    }
+
+    /// `ssh` does not tell when it is through, so a failure shows at the first read or write.
+    @Override
+    public Socket open(Url endpoint, Duration deadline) throws IOException {
+        try {
+            var route = routes.to(endpoint.address());
+            var from = (end == SshTunnel.End.JUMP ? route.jump() : Optional.of(route))
+                    .orElseThrow(() -> new Tunnel.Closed(
+                            "your ssh has no ProxyJump for " + route.login().name()));
+            var far = farEnd(endpoint);
+            var process = new ProcessBuilder(ssh.forwarding(from, Route.place(far.address(), far.port()))).start();
+            running.add(process);
+            return new Piped(process, from.login().name());
+        } catch (CannotSetUp e) {
+            throw new Tunnel.Closed(String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    @Override
+    public Optional<String> trouble(Url endpoint) {
+        return Optional.empty();
+    }
+
+    /// Ends the connections that are open. The tunnel can be used again.
+    @Override
+    public void close() {
+        running.forEach(Process::destroy);
+        running.clear();
+    }
+
+    private static final class Piped extends Socket {
+        private final Process process;
+        private final String host;
+        private @Nullable String complaint;
+
+        Piped(Process process, String host) {
+            super(Proxy.NO_PROXY);
+            this.process = process;
+            this.host = host;
+        }
+
+        @Override
+        public InputStream getInputStream() {
+            return new FilterInputStream(process.getInputStream()) {
+                @Override
+                public int read(byte[] into, int from, int length) throws IOException {
+                    var count = in.read(into, from, length);
+                    if (count < 0) {
+                        throwIfFailed();
+                    }
+                    return count;
+                }
+            };
+        }
+
+        @Override
+        public OutputStream getOutputStream() {
+            return new OutputStream() {
+                @Override
+                public void write(int one) throws IOException {
+                    write(new byte[] {(byte) one}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int from, int length) throws IOException {
+                    try {
+                        process.getOutputStream().write(bytes, from, length);
+                        process.getOutputStream().flush();
+                    } catch (IOException e) {
+                        throwIfFailed();
+                        throw e;
+                    }
+                }
+            };
+        }
+
+        /// `ssh` exits with 255 if it fails itself, and tells why only in words.
+        private synchronized void throwIfFailed() throws IOException {
+            try {
+                if (!process.waitFor(1, TimeUnit.SECONDS) || process.exitValue() != 255) {
+                    return;
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+            if (complaint == null) {
+                var errors = process.getErrorStream();
+                complaint = new String(
+                        errors.readNBytes(Math.min(errors.available(), LONGEST_COMPLAINT)), StandardCharsets.UTF_8);
+            }
+            if (complaint.contains("open failed: connect failed: Connection refused")) {
+                throw new ConnectException();
+            }
+            if (complaint.contains("open failed: connect failed: No route")) {
+                throw new NoRouteToHostException();
+            }
+            if (complaint.contains("administratively prohibited")) {
+                throw new Tunnel.Closed(
+                        "sshd on the way through " + host + " forbids forwarding (AllowTcpForwarding, PermitOpen)");
+            }
+            throw new Tunnel.Closed("`ssh " + host + "` fails: "
+                    + complaint
+                            .lines()
+                            .filter(line ->
+                                    !line.matches("(?i)\\s*|.*(kex_exchange|closed by UNKNOWN|stdio forwarding).*"))
+                            .reduce((_, last) -> last)
+                            .map(line -> line.strip().replaceFirst("\\.$", ""))
+                            .orElse("it gives no reason"));
+        }
+
+        @Override
+        public boolean isConnected() {
+            return true;
+        }
+
+        @Override
+        public void close() throws IOException {
+            process.destroy();
+            super.close();
+        }
+    }
+}

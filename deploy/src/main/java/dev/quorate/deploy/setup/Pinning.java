@@ -1,0 +1,74 @@
+package dev.quorate.deploy.setup;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Shows the person the key of each host and jump host, and keeps those that are confirmed.
+final class Pinning {
+    private final OpenSsh ssh;
+    private final Dialog dialog;
+    private final Optional<String> trusted;
+    private final Map<String, Optional<String>> lines = new LinkedHashMap<>();
+
+    /// `trusted`: fingerprints that replace the question.
+    Pinning(OpenSsh ssh, Dialog dialog, Optional<String> trusted) {
+        this.ssh = ssh;
+        this.dialog = dialog;
+        this.trusted = trusted;
+    }
+
+    /// Pins the keys on the whole way. If the name that the person's `ssh` uses shows no key, the member's own address
+    /// is tried, and the route that is returned has it.
+    Route pin(Route route) throws IOException, InterruptedException {
+        for (var jump : route.jumps()) {
+            if (!lines.containsKey(jump.pinnedAs())) {
+                confirm("jump host ", jump, shown(jump));
+            }
+        }
+        var key = shown(route);
+        var other = route.at(route.login().host());
+        var otherKey = key.isEmpty() && !other.equals(route) ? shown(other) : Optional.<OpenSsh.HostKey>empty();
+        var chosen = otherKey.isPresent() ? other : route;
+        confirm("", chosen, key.or(() -> otherKey));
+        return chosen;
+    }
+
+    boolean isPinned(Route route) {
+        return lines.getOrDefault(route.pinnedAs(), Optional.empty()).isPresent()
+                && route.jump().map(this::isPinned).orElse(true);
+    }
+
+    String knownHosts() {
+        return lines.values().stream()
+                .flatMap(Optional::stream)
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private Optional<OpenSsh.HostKey> shown(Route route) throws IOException, InterruptedException {
+        try (var _ = dialog.waiting("asking " + route.address() + " for its key")) {
+            return ssh.key(route);
+        }
+    }
+
+    private void confirm(String role, Route route, Optional<OpenSsh.HostKey> key) {
+        dialog.say("  " + role + route.login().user() + "@" + route.address() + ", port "
+                + route.login().port()
+                + route.jump().map(jump -> ", through " + jump.address()).orElse("") + ": "
+                + key.map(OpenSsh.HostKey::fingerprint)
+                        .orElse(route.jump()
+                                .map(jump -> "it shows no key. Does `ssh "
+                                        + jump.login().name() + "` work without asking?")
+                                .orElse("ssh-keyscan gets no key")));
+        lines.put(
+                route.pinnedAs(),
+                key.filter(shown -> trusted.map(list ->
+                                        List.of(list.split("[,\\s]+", -1)).contains(shown.fingerprint()))
+                                .orElseGet(() -> dialog.confirms("  Does this fingerprint match the one on the host?")))
+                        .map(OpenSsh.HostKey::line));
+    }
+}

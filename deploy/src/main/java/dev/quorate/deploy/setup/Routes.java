@@ -1,0 +1,138 @@
+package dev.quorate.deploy.setup;
+
+import dev.quorate.core.cluster.Address;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Finds the way to each member's host in the inventory and in ~/.ssh/config, and says what the bot cannot use.
+final class Routes {
+    private static final int MOST_JUMPS = 4;
+    private static final Pattern JUMP =
+            Pattern.compile("(?:ssh://)?(?:(\\w[\\w.@-]*)@)?(?:\\[([\\w.:]+)]|(\\w[\\w.-]*))(?::([0-9]{1,5}))?");
+
+    private final OpenSsh ssh;
+    private final FromInventory inventory;
+    private final Optional<String> user;
+    private final Dialog dialog;
+    private final Map<Address, Route> known = new HashMap<>();
+    private final Set<String> said = new HashSet<>();
+
+    /// `user` replaces the person's own login on the members' hosts.
+    Routes(OpenSsh ssh, FromInventory inventory, Optional<String> user, Dialog dialog) {
+        this.ssh = ssh;
+        this.inventory = inventory;
+        this.user = user;
+        this.dialog = dialog;
+    }
+
+    synchronized Route to(Address member) throws CannotSetUp, InterruptedException {
+        var route = known.get(member);
+        if (route == null) {
+            route = of(inventory.login(ssh, member, user), 0);
+            known.put(member, route);
+        }
+        return route;
+    }
+
+    private Route of(OpenSsh.Login login, int depth) throws CannotSetUp, InterruptedException {
+        var settings = ssh.settings(login.name(), login.options());
+        var command = OpenSsh.value(settings, "proxycommand .+");
+        var listed = OpenSsh.value(settings, "proxyjump .+");
+        var jump = listed.isPresent() ? lastOf(listed.get()) : command.flatMap(Routes::jumpIn);
+        var unusable = new ArrayList<String>();
+        if (jump.isEmpty() && (command.isPresent() || listed.isPresent())) {
+            unusable.add(Route.PROXY_COMMAND);
+            say("The bot cannot use the " + (listed.isPresent() ? "ProxyJump" : Route.PROXY_COMMAND) + " of "
+                    + login.name() + ", so I try without it. It takes a ProxyJump, or `ssh -W %h:%p HOST`.");
+        }
+        for (var option : List.of("BindAddress", "BindInterface")) {
+            if (OpenSsh.value(settings, option.toLowerCase(Locale.ROOT) + " .+").isPresent()) {
+                unusable.add(option);
+                say("The bot cannot use the " + option + " of " + login.name() + ". It connects from this machine's"
+                        + " usual address, so check from= in its authorized_keys there.");
+            }
+        }
+        if (jump.isPresent() && depth == MOST_JUMPS) {
+            throw new CannotSetUp("The way to " + login.name() + " has more than " + MOST_JUMPS
+                    + " jump hosts, or a loop. Check ProxyJump in ~/.ssh/config.");
+        }
+        var address =
+                OpenSsh.value(settings, "hostname .+").filter(Address::isValid).map(Address::new);
+        return new Route(
+                login,
+                address.orElse(login.host()),
+                jump.isPresent() ? Optional.of(of(login(jump.get()), depth + 1)) : Optional.empty(),
+                unusable);
+    }
+
+    /// A jump host as it is written: a name of ~/.ssh/config or an address, and what overrides that file.
+    private record Named(Address name, List<String> options) {}
+
+    private OpenSsh.Login login(Named jump) throws InterruptedException {
+        return ssh.loginAs(jump.name(), jump.name().value(), Optional.empty(), jump.options());
+    }
+
+    /// `ssh` reaches the last host of the list through the others.
+    private static Optional<Named> lastOf(String list) {
+        var comma = list.lastIndexOf(',');
+        return named(
+                list.substring(comma + 1), comma < 0 ? List.of() : List.of("-oProxyJump=" + list.substring(0, comma)));
+    }
+
+    private static Optional<Named> named(String word, List<String> first) {
+        var parts = JUMP.matcher(word);
+        var name = parts.matches() ? Objects.requireNonNullElse(parts.group(2), parts.group(3)) : "";
+        if (!Address.isValid(name)) {
+            return Optional.empty();
+        }
+        var options = new ArrayList<>(first);
+        Optional.ofNullable(parts.group(1)).ifPresent(who -> options.add("-oUser=" + who));
+        Optional.ofNullable(parts.group(4)).ifPresent(port -> options.add("-oPort=" + port));
+        return Optional.of(new Named(new Address(name), options));
+    }
+
+    /// Reads `ssh -W %h:%p HOST`, the older way to write a jump host. The command itself is never run.
+    private static Optional<Named> jumpIn(String command) {
+        var words =
+                new ArrayDeque<>(List.of(command.replaceAll("[\"']", "").strip().split("\\s+", -1)));
+        if (!words.pop().matches("(.*/)?ssh")) {
+            return Optional.empty();
+        }
+        var options = new ArrayList<String>();
+        var hosts = new ArrayList<String>();
+        var forwards = false;
+        while (!words.isEmpty()) {
+            var word = words.pop();
+            if (word.matches("-[Wplio].*")) {
+                var value = word.length() == 2 && !words.isEmpty() ? words.pop() : word.substring(2);
+                var option =
+                        Map.of('p', "Port=", 'l', "User=", 'i', "IdentityFile=").getOrDefault(word.charAt(1), "")
+                                + value;
+                forwards |= word.startsWith("-W") && value.matches("(%h|\\[%h]):%p");
+                if (option.matches("(?i)(port|user|identityfile)=.+")) {
+                    options.add("-o" + option);
+                } else if (option.matches("(?i)(proxy|hostname).*")) {
+                    return Optional.empty();
+                }
+            } else if (!word.matches("-[46AaCqTx]+")) {
+                hosts.add(word);
+            }
+        }
+        return forwards && hosts.size() == 1 ? named(hosts.getFirst(), options) : Optional.empty();
+    }
+
+    private void say(String line) {
+        if (said.add(line)) {
+            dialog.say(line);
+        }
+    }
+}

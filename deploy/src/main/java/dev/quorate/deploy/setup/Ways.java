@@ -1,0 +1,52 @@
+package dev.quorate.deploy.setup;
+
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.port.Tunnel;
+import dev.quorate.host.SshTunnel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.List;
+import java.util.Optional;
+
+/// The ways to etcd's API that `init` tries, the simplest first. An empty one is the direct way. It logs in somewhere
+/// only if `--tunnel` says so, or if the person's `ssh` has a jump host and the direct way is closed.
+final class Ways {
+    private static final int KNOCK_MILLIS = 1000;
+
+    private Ways() {}
+
+    static List<Optional<Tunnel>> to(List<Url> urls, Setup.Choices choices, OpenSsh ssh, Routes routes)
+            throws CannotSetUp, InterruptedException {
+        var ends = List.of(SshTunnel.End.values());
+        if (choices.tunnel().isPresent()) {
+            ends = ends.stream()
+                    .filter(end -> end.word().equals(choices.tunnel().get()))
+                    .toList();
+        } else if (choices.noSsh()
+                || routes.to(urls.getFirst().address()).jump().isEmpty()
+                || isOpen(urls)) {
+            ends = List.of();
+        }
+        return ends.isEmpty()
+                ? List.of(Optional.empty())
+                : ends.stream()
+                        .map(end -> Optional.<Tunnel>of(new OwnSshTunnel(ssh, routes, end)))
+                        .toList();
+    }
+
+    private static boolean isOpen(List<Url> urls) {
+        return urls.stream()
+                .map(url -> new InetSocketAddress(url.host(), url.port()))
+                .distinct()
+                .anyMatch(address -> {
+                    try (var socket = new Socket(Proxy.NO_PROXY)) {
+                        socket.connect(address, KNOCK_MILLIS);
+                        return true;
+                    } catch (IOException _) {
+                        return false;
+                    }
+                });
+    }
+}
