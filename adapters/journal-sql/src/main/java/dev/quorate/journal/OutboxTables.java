@@ -125,6 +125,17 @@ final class OutboxTables {
                 .list());
     }
 
+    /// Reads no entry's body.
+    Undelivered undelivered(String chat) {
+        return database.withHandle(handle -> handle.createQuery(
+                        "select count(*), min(number), min(at) from letter where chat = :chat")
+                .bind("chat", chat)
+                .map((row, _) -> new Undelivered(
+                        row.getLong(1),
+                        row.getLong(1) == 0 ? Optional.empty() : Optional.of(time(row.getLong(2), row.getString(3)))))
+                .one());
+    }
+
     private OutboxEntry entry(ResultSet result) throws SQLException {
         var row = Row.of(result);
         var notice = notice(row, signatures.same(result.getString("mac"), row.signature(signatures)));

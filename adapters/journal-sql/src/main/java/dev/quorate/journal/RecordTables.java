@@ -122,6 +122,10 @@ final class RecordTables implements Journal {
         };
     }
 
+    Undelivered undelivered(String chat) {
+        return guard.asked(() -> outboxEntries.undelivered(chat));
+    }
+
     Inbox inbox() {
         return new Inbox() {
             @Override

@@ -99,6 +99,10 @@ public abstract sealed class SqlJournal implements Journal, AutoCloseable permit
         return tables().outbox();
     }
 
+    public Undelivered undelivered(String chat) {
+        return tables().undelivered(chat);
+    }
+
     public Inbox inbox() {
         return tables().inbox();
     }

@@ -232,6 +232,11 @@ public final class Engine implements MessageHandler, AutoCloseable {
         threads.execute(() -> dispatch.refuse(incoming, refusal));
     }
 
+    /// Answers from memory, and waits for nothing.
+    public Activity activity() {
+        return ledger.activity();
+    }
+
     /// The endpoint that the commands of this run's card point at.
     public Url via(Progress progress) {
         return endpointChooser.via(progress);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -50,6 +51,8 @@ final class Ledger {
     /// Runs whose last append failed, possibly after it took effect, so the event may or may not be recorded. They are
     /// reread before anything else is decided.
     private final Set<RunId> doubtful = new TreeSet<>();
+
+    private final Map<RunState, Long> closed = new ConcurrentHashMap<>();
 
     Ledger(
             Journal journal,
@@ -148,6 +151,7 @@ final class Ledger {
     private void keep(Progress now) {
         if (now.state().over()) {
             open.remove(now.run());
+            closed.merge(now.state(), 1L, Long::sum);
         } else {
             open.put(now.run(), now);
         }
@@ -232,6 +236,11 @@ final class Ledger {
                 .map(this::progress)
                 .filter(run -> run.digest().startsWith(digest))
                 .findFirst();
+    }
+
+    /// Takes no lock, so that a store that hangs delays no scrape.
+    Activity activity() {
+        return new Activity(List.copyOf(open.values()), closed);
     }
 
     Lineages lineages() {

@@ -9,6 +9,7 @@ import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.serve.CannotStart;
 import dev.quorate.deploy.serve.LeadershipLoop;
 import dev.quorate.deploy.serve.Reloads;
+import dev.quorate.deploy.serve.Watchdog;
 import dev.quorate.deploy.serve.Web;
 import dev.quorate.deploy.wiring.Wiring;
 import dev.quorate.deploy.yaml.InvalidValue;
@@ -44,7 +45,7 @@ final class Serving {
     private final ReloadSocket reloadSocket;
 
     private final Streams streams;
-    private final Web web = new Web();
+    private final Web web;
     private volatile LeadershipLoop leadership;
     private final AtomicInteger exit = new AtomicInteger(Exit.GOOD);
 
@@ -55,6 +56,7 @@ final class Serving {
         this.streams = streams;
         this.reloads = new Reloads(clock);
         this.reloadSocket = ReloadSocket.of(file, configuration.store());
+        this.web = new Web(Build.running().version(), clock);
         this.leadership = loop(configuration, clock);
     }
 
@@ -65,6 +67,7 @@ final class Serving {
     /// Returns only if the bot could not start or its disk failed. Otherwise the bot runs until the process ends.
     int run() throws InterruptedException {
         JavaLogging.redirect();
+        Watchdog.of(System.getenv(), web.pulse()).ifPresent(watchdog -> watchdog.start(clock));
         try {
             serveUnlessStopped();
             if (leadership.isOver()) {

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /// Reads `http`.
 final class HttpSection {
 
-    private static final List<String> KEYS = List.of("listen", "url", "proxy");
+    private static final List<String> KEYS =
+            List.of("listen", "url", "proxy", "metrics-token-file", "alerts-token-file");
     private static final Pattern LISTEN = Pattern.compile("(?:(\\[[^]]+]|[^:]*):)?([0-9]{1,5})");
     private static final String EXAMPLE = "9390";
 
@@ -29,7 +30,7 @@ final class HttpSection {
         if (section.find("proxy").isPresent() && section.find("url").isEmpty()) {
             throw section.lacks("a proxy needs the key url; write url: https://quorate.example.com");
         }
-        return new HttpSettings(listen(section.need("listen", EXAMPLE)), url, proxy);
+        return new HttpSettings(listen(section.need("listen", EXAMPLE)), url, proxy, HttpTokens.read(section));
     }
 
     /// A port alone means loopback.

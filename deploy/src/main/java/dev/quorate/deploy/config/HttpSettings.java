@@ -11,7 +11,7 @@ import java.util.Optional;
 /// The section `http`.
 ///
 /// - `url`: where people reach the listener, without a slash at its end
-public record HttpSettings(InetSocketAddress listen, Optional<URI> url, Optional<ProxyLogin> proxy) {
+public record HttpSettings(InetSocketAddress listen, Optional<URI> url, Optional<ProxyLogin> proxy, HttpTokens tokens) {
 
     /// Beyond loopback there is no page without `url`: its logins must not cross a network in plain HTTP.
     public Optional<PageAddress> page() {

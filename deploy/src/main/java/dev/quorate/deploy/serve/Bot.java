@@ -24,6 +24,8 @@ import dev.quorate.deploy.store.OpenStore;
 import dev.quorate.deploy.wiring.Access;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.http.Routes;
+import dev.quorate.http.monitoring.Heartbeat;
+import dev.quorate.http.monitoring.Leader;
 import dev.quorate.http.page.Site;
 import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
@@ -44,6 +46,7 @@ final class Bot {
     private static final Duration OTHERS = Duration.ofMillis(300);
     private static final int TENTHS_TO_CONNECT = 100;
     private static final int FEW_CLUSTERS = 3;
+    private static final Duration COUNT = Duration.ofSeconds(5);
     private static final Duration TRIM = Duration.ofMinutes(1);
 
     /// Two for each cluster, plus a few.
@@ -136,7 +139,8 @@ final class Bot {
         takeover.recover(engine, clock);
         engine.warnInStatus(reloads::warning);
         every(TRIM, "idle connections", access::closeIdle);
-        every(TICK, "expiry", engine::tick);
+        var heartbeat = new Heartbeat(clock);
+        every(TICK, "expiry", () -> heartbeat.around(engine::tick));
         var forgeries = new Forgeries(store.journal(), engine::announce, clock);
         every(TICK, "forged deliveries", () -> whileLeading(forgeries::lookAtDeliveries));
         every(TRIM, "forged events", () -> whileLeading(forgeries::lookAtRecord));
@@ -167,7 +171,16 @@ final class Bot {
                             + " my bots the same one.");
         }
         engine.watch().start();
+        open(web.pulse().leading(leader(heartbeat)));
         open(new WarmUp(store.folder(), engine)).start();
+    }
+
+    private Leader leader(Heartbeat heartbeat) {
+        var backlogs = new ChatBacklogs(services.stream().map(Connection::chat).toList(), store.journal());
+        if (configuration.http().isPresent()) {
+            every(COUNT, "backlogs", () -> whileLeading(backlogs::count));
+        }
+        return new Leader(engine.watch(), engine.watch(), engine::activity, backlogs::latest, heartbeat);
     }
 
     /// What only the leading bot answers over HTTP.

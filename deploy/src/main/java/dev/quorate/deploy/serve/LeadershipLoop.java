@@ -110,6 +110,7 @@ public final class LeadershipLoop {
                 whenQuiet.run();
                 return;
             }
+            web.pulse().starting();
             var made = made(store, whenQuiet);
             turn.set(made);
             made.bot().start(this::endStandby);
@@ -169,7 +170,7 @@ public final class LeadershipLoop {
             made.listen();
             reloads.listening(configuration);
         }
-        var term = election.await();
+        var term = election.await(web.pulse()::standingBy);
         Optional.ofNullable(standbyListener.get()).ifPresent(StandbyListener::readToTheEnd);
         return term;
     }

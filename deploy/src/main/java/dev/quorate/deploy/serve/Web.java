@@ -2,9 +2,14 @@ package dev.quorate.deploy.serve;
 
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.config.HttpSettings;
+import dev.quorate.deploy.wiring.SystemClock;
+import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.http.HttpListener;
 import dev.quorate.http.OwnNames;
 import dev.quorate.http.Routes;
+import dev.quorate.http.monitoring.Monitoring;
+import dev.quorate.http.monitoring.Pulse;
+import dev.quorate.http.monitoring.Token;
 import dev.quorate.http.page.Sessions;
 import java.io.IOException;
 import java.util.List;
@@ -22,14 +27,38 @@ public final class Web implements AutoCloseable {
     private Optional<HttpSettings> settings = Optional.empty();
     private Optional<HttpListener> listener = Optional.empty();
 
+    private final Pulse pulse;
+    private final Monitoring monitoring;
+
+    public Web(String version, Clock clock) {
+        pulse = new Pulse(clock);
+        monitoring = new Monitoring(pulse, version, clock);
+    }
+
+    /// For a bot that is part of a test.
+    public Web() {
+        this("unpackaged", new SystemClock());
+    }
+
+    /// Whether the process works. It is kept also without a listener, for systemd.
+    public Pulse pulse() {
+        return pulse;
+    }
+
     /// Opens, moves or closes the listener. One that keeps its address stays open.
     ///
     /// - `routes`: answered also while the bot starts, reloads or stands by
     synchronized void configure(Optional<HttpSettings> now, Routes routes) {
-        always = routes;
-        now.ifPresent(http -> names = http.names());
-        if (!now.map(HttpSettings::listen).equals(settings.map(HttpSettings::listen))) {
+        var all =
+                now.map(http -> monitoring.routes(admission(http)).and(routes)).orElse(routes);
+        var moves = !now.map(HttpSettings::listen).equals(settings.map(HttpSettings::listen));
+        // The old address must not answer by the rules for the new one.
+        if (moves) {
             close();
+        }
+        always = all;
+        now.ifPresent(http -> names = http.names());
+        if (moves) {
             listener = now.map(this::open);
         }
         settings = now;
@@ -45,6 +74,21 @@ public final class Web implements AutoCloseable {
     synchronized Sessions sessions(Clock clock) {
         sessions = sessions.or(() -> Optional.of(new Sessions(clock)));
         return sessions.orElseThrow();
+    }
+
+    private static Monitoring.Admission admission(HttpSettings http) {
+        return new Monitoring.Admission(
+                http.listen().getAddress().isLoopbackAddress() && http.url().isEmpty(),
+                http.tokens().metrics().map(Web::token),
+                http.tokens().alerts().map(Web::token));
+    }
+
+    private static Token token(SecretFile file) {
+        try {
+            return file.as(Token::new);
+        } catch (IOException e) {
+            throw new CannotStart(e.getMessage() + "; write it again", e);
+        }
     }
 
     private HttpListener open(HttpSettings http) {

@@ -89,11 +89,17 @@ public final class LeaderElection implements AutoCloseable {
 
     /// Keeps trying until this bot leads.
     public Term await() throws InterruptedException {
+        return await(() -> {});
+    }
+
+    /// Runs `afterEachTry` after each try that has failed.
+    public Term await(Runnable afterEachTry) throws InterruptedException {
         while (true) {
             var term = lead();
             if (term.isPresent()) {
                 return term.get();
             }
+            afterEachTry.run();
             clock.pause(BETWEEN_LOOKS);
         }
     }

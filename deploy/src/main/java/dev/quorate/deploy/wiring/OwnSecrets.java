@@ -24,6 +24,7 @@ final class OwnSecrets {
             files.add(postgresql.password());
             postgresql.key().ifPresent(files::add);
         }
+        configuration.http().ifPresent(http -> files.addAll(http.tokens().files()));
         configuration.chats().services().forEach(service -> files.addAll(service.secrets()));
         configuration.clusters().forEach(cluster -> files.addAll(of(cluster)));
         return files;

@@ -1,0 +1,95 @@
+package dev.quorate.http.monitoring;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.watch.Alert;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// The body of Alertmanager's webhook, read. Its URLs are dropped here, so that nothing can dial or link them.
+sealed interface AlertPayload {
+
+    /// Far more than a real body of the largest size has. It bounds the memory that a tree of `{},{},` takes.
+    long MOST_TOKENS = 150_000;
+
+    record Read(List<Alert> alerts) implements AlertPayload {}
+
+    /// `why` repeats nothing of the body.
+    record Malformed(String why) implements AlertPayload {}
+
+    static ObjectMapper reader() {
+        var limits = StreamReadConstraints.builder()
+                .maxNestingDepth(16)
+                .maxTokenCount(MOST_TOKENS)
+                .build();
+        return new ObjectMapper(
+                        JsonFactory.builder().streamReadConstraints(limits).build())
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    }
+
+    static AlertPayload of(byte[] body, ObjectMapper reader) {
+        JsonNode list;
+        try {
+            list = reader.readTree(body).path("alerts");
+        } catch (IOException _) {
+            return new Malformed("The body is not JSON, or has too many parts.");
+        }
+        if (!list.isArray()) {
+            return new Malformed("The body has no list `alerts`.");
+        }
+        var alerts = new ArrayList<Alert>();
+        for (var node : list) {
+            var alert = alert(node);
+            if (alert.isEmpty()) {
+                return new Malformed(
+                        "Alert " + (alerts.size() + 1) + " lacks a valid `status`, `startsAt` or `labels`.");
+            }
+            alerts.add(alert.get());
+        }
+        return new Read(alerts);
+    }
+
+    private static Optional<Alert> alert(JsonNode node) {
+        var status = node.path("status").asText("");
+        if (!List.of("firing", "resolved").contains(status)
+                || !node.path("labels").isObject()) {
+            return Optional.empty();
+        }
+        var labels = new TreeMap<String, String>();
+        node.path("labels")
+                .properties()
+                .forEach(label -> labels.put(label.getKey(), label.getValue().asText("")));
+        var summary = Stream.of("summary", "description", "message")
+                .map(name -> node.path("annotations").path(name).asText(""))
+                .filter(text -> !text.isBlank())
+                .findFirst()
+                .orElse("");
+        // Not every sender has fingerprints. The labels are what one stands for.
+        var fingerprint = Optional.of(node.path("fingerprint").asText(""))
+                .filter(given -> !given.isBlank())
+                .orElseGet(() -> UUID.nameUUIDFromBytes(labels.toString().getBytes(StandardCharsets.UTF_8))
+                        .toString());
+        return time(node.path("startsAt").asText(""))
+                .map(since -> new Alert(fingerprint, status.equals("firing"), since, labels, summary));
+    }
+
+    private static Optional<Instant> time(String text) {
+        try {
+            return Optional.of(OffsetDateTime.parse(text).toInstant());
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package dev.quorate.http.monitoring;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.watch.ClusterView;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the watch has last seen. A figure that is not known has no sample. No label holds text from etcd or a host, so
+/// the configuration bounds the number of series.
+final class ClusterMetrics {
+
+    private final Families out;
+    private final List<Row> rows;
+
+    private record Row(ClusterView view, ClusterView.State state, Optional<Quorum> quorum) {
+
+        static Row of(ClusterView view) {
+            return new Row(
+                    view,
+                    view.state(),
+                    view.seen()
+                            .flatMap(seen -> seen.health() instanceof ClusterHealth.Clear clear
+                                    ? Optional.of(clear.quorum())
+                                    : Optional.empty()));
+        }
+
+        Stream<Snapshot> snapshots() {
+            return view.seen().stream().flatMap(seen -> seen.snapshots().stream());
+        }
+    }
+
+    ClusterMetrics(Families out, List<ClusterView> clusters) {
+        this.out = out;
+        rows = clusters.stream().map(Row::of).toList();
+    }
+
+    void addAll(KnownCertificates certificates) {
+        state();
+        quorum();
+        findings();
+        snapshots();
+        ofLook(
+                "quorate_cluster_database_size_bytes",
+                "The largest database file among the members.",
+                (seen, to) -> seen.answered().stream()
+                        .mapToDouble(view -> (double) view.status().dbBytes())
+                        .max()
+                        .ifPresent(to::add));
+        ofLook(
+                "quorate_cluster_database_quota_bytes",
+                "The smallest quota among the members.",
+                (seen, to) -> seen.exam().endpoints().values().stream()
+                        .flatMap(vitals -> vitals.quota().stream())
+                        .mapToDouble(Long::doubleValue)
+                        .min()
+                        .ifPresent(to::add));
+        ofLook(
+                "quorate_certificate_expiry_timestamp_seconds",
+                "When the first certificate of this kind ends.",
+                (seen, to) -> certificates
+                        .in(seen)
+                        .forEach((kind, end) -> to.time(end, "kind", kind.name().toLowerCase(Locale.ROOT))));
+    }
+
+    private void state() {
+        gauge("quorate_cluster_state", "1 for the state that the cluster is in, 0 for the others.", (row, to) -> {
+            for (var state : ClusterView.State.values()) {
+                to.flag(state == row.state(), "state", state.word());
+            }
+        });
+        gauge(
+                "quorate_cluster_quiet",
+                "Whether somebody has said `quiet` for the cluster.",
+                (row, to) -> to.flag(row.view().quietUntil().isPresent()));
+        ofLook(
+                "quorate_cluster_last_look_timestamp_seconds",
+                "When the last look at the cluster began.",
+                (seen, to) -> to.time(seen.at()));
+    }
+
+    private void quorum() {
+        gauge(
+                "quorate_cluster_voters",
+                "Voting members. Absent without a quorum.",
+                (row, to) -> row.quorum().ifPresent(quorum -> to.add(quorum.voters())));
+        gauge(
+                "quorate_cluster_healthy_voters",
+                "Voting members that are proven healthy. Absent without a quorum.",
+                (row, to) -> row.quorum().ifPresent(quorum -> to.add(quorum.healthy())));
+        gauge(
+                "quorate_cluster_failure_tolerance",
+                "How many more members may fail. -1 without a quorum; absent if the bot cannot see the cluster.",
+                (row, to) -> row.quorum()
+                        .map(Quorum::failureTolerance)
+                        .or(() -> Optional.of(-1).filter(_ -> row.state() == ClusterView.State.DOWN))
+                        .ifPresent(to::add));
+    }
+
+    private void findings() {
+        gauge(
+                "quorate_findings",
+                "Findings that hold now.",
+                (row, to) -> row.view().findings().stream()
+                        .collect(Collectors.groupingBy(
+                                finding -> List.of(
+                                        finding.code().id(), finding.severity().word()),
+                                Collectors.counting()))
+                        .forEach((kind, count) ->
+                                to.add(count.doubleValue(), "code", kind.getFirst(), "severity", kind.getLast())));
+    }
+
+    private void snapshots() {
+        gauge(
+                "quorate_last_snapshot_timestamp_seconds",
+                "When the newest snapshot was taken that is not known to be damaged.",
+                (row, to) -> row.snapshots()
+                        .filter(one -> !one.is(Proof.Kind.DAMAGED))
+                        .map(Snapshot::at)
+                        .max(Comparator.naturalOrder())
+                        .ifPresent(to::time));
+        gauge(
+                "quorate_last_proven_restore_timestamp_seconds",
+                "When a drill last restored a real etcd from a snapshot that is still kept.",
+                (row, to) -> row.snapshots()
+                        .filter(one -> one.is(Proof.Kind.RESTORED))
+                        .flatMap(one -> one.proof().stream())
+                        .map(Proof::at)
+                        .max(Comparator.naturalOrder())
+                        .ifPresent(to::time));
+    }
+
+    private void ofLook(String name, String help, BiConsumer<ClusterState, Families.Samples> measure) {
+        gauge(name, help, (row, to) -> row.view().seen().ifPresent(seen -> measure.accept(seen, to)));
+    }
+
+    /// Adds the label `cluster` to each sample.
+    private void gauge(String name, String help, BiConsumer<Row, Families.Samples> measure) {
+        out.gauge(name, help, to -> {
+            for (var row : rows) {
+                var cluster = row.view().inventory().name().value();
+                measure.accept(
+                        row,
+                        (value, labels) -> to.add(
+                                value,
+                                Stream.concat(Stream.of("cluster", cluster), Stream.of(labels))
+                                        .toArray(String[]::new)));
+            }
+        });
+    }
+}

@@ -1,0 +1,51 @@
+package dev.quorate.http.monitoring;
+
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/// Collects the metrics of one scrape.
+final class Families {
+
+    /// The samples of one metric.
+    interface Samples {
+        /// `labels` are names and values in turn.
+        void add(double value, String... labels);
+
+        default void flag(boolean value, String... labels) {
+            add(value ? 1 : 0, labels);
+        }
+
+        default void time(Instant value, String... labels) {
+            add((double) value.getEpochSecond(), labels);
+        }
+    }
+
+    private final MetricSnapshots.Builder all = MetricSnapshots.builder();
+
+    void gauge(String name, String help, Consumer<Samples> measure) {
+        var gauge = GaugeSnapshot.builder().name(name).help(help);
+        measure.accept((value, labels) -> gauge.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                .value(value)
+                .labels(Labels.of(labels))
+                .build()));
+        all.metricSnapshot(gauge.build());
+    }
+
+    /// The client adds `_total` to the name.
+    void counter(String name, String help, Consumer<Samples> measure) {
+        var counter = CounterSnapshot.builder().name(name).help(help);
+        measure.accept((value, labels) -> counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
+                .value(value)
+                .labels(Labels.of(labels))
+                .build()));
+        all.metricSnapshot(counter.build());
+    }
+
+    MetricSnapshots snapshots() {
+        return all.build();
+    }
+}

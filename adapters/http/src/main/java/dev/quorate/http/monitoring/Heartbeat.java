@@ -1,0 +1,36 @@
+package dev.quorate.http.monitoring;
+
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+
+/// When a loop that must keep turning last did so.
+public final class Heartbeat {
+
+    private final Clock clock;
+    private volatile Duration ended;
+    private volatile Duration succeeded;
+
+    public Heartbeat(Clock clock) {
+        this.clock = clock;
+        ended = clock.elapsed();
+        succeeded = ended;
+    }
+
+    /// Runs one round of the loop.
+    public void around(Runnable round) {
+        try {
+            round.run();
+            succeeded = clock.elapsed();
+        } finally {
+            ended = clock.elapsed();
+        }
+    }
+
+    boolean endedWithin(Duration time) {
+        return clock.elapsed().minus(ended).compareTo(time) <= 0;
+    }
+
+    boolean succeededWithin(Duration time) {
+        return clock.elapsed().minus(succeeded).compareTo(time) <= 0;
+    }
+}

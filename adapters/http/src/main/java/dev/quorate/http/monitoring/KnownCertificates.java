@@ -1,0 +1,36 @@
+package dev.quorate.http.monitoring;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.CertificateEnd;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Remembers when a cluster's certificates end, until it shows other ones. Working that out verifies signatures, which
+/// is too slow for every scrape of many clusters.
+final class KnownCertificates {
+
+    private record Known(Set<Object> shown, Map<CertificateEnd.What, Instant> ends) {}
+
+    private final Map<ClusterName, Known> known = new HashMap<>();
+
+    /// Returns the first end among the certificates of each kind.
+    Map<CertificateEnd.What, Instant> in(ClusterState seen) {
+        var shown = seen.exam().endpoints().values().stream()
+                .flatMap(vitals -> Stream.<Object>of(vitals.credentials(), vitals.clientPort(), vitals.peerPort()))
+                .collect(Collectors.toSet());
+        var before = known.get(seen.name());
+        if (before != null && before.shown().equals(shown)) {
+            return before.ends();
+        }
+        var ends = new EnumMap<CertificateEnd.What, Instant>(CertificateEnd.What.class);
+        CertificateEnd.in(seen).forEach(one -> ends.putIfAbsent(one.what(), one.notAfter()));
+        known.put(seen.name(), new Known(shown, ends));
+        return ends;
+    }
+}

@@ -1,0 +1,19 @@
+package dev.quorate.http.monitoring;
+
+import dev.quorate.core.engine.Activity;
+import dev.quorate.core.watch.Alerts;
+import dev.quorate.core.watch.Board;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What a bot has only while it leads. Whatever a scrape reads here comes from memory.
+///
+/// - `heartbeat`: of the engine's tick, which needs the lock on the runs, and the store
+public record Leader(
+        Board board, Alerts alerts, Supplier<Activity> activity, Supplier<List<Chat>> chats, Heartbeat heartbeat) {
+
+    /// - `waiting`, `oldest`: of the messages in its outbox
+    public record Chat(String name, boolean connected, long waiting, Optional<Instant> oldest) {}
+}

@@ -1,0 +1,86 @@
+package dev.quorate.http.monitoring;
+
+import dev.quorate.core.port.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// Whether this process works. A sick etcd, a chat that is away and a store that is down do not make it hang, because
+/// a restart would cure none of them.
+public final class Pulse {
+
+    /// Far longer than any call to the store may take.
+    private static final Duration HANGS = Duration.ofMinutes(2);
+    /// A start verifies the whole record first.
+    private static final Duration LONGEST_START = Duration.ofMinutes(15);
+
+    private static final Duration STALE = Duration.ofSeconds(30);
+
+    private sealed interface Role {}
+
+    private record Starting(Heartbeat since) implements Role {}
+
+    private record StandingBy(Heartbeat lastTry) implements Role {}
+
+    private record Leading(Leader leader) implements Role {}
+
+    private final Clock clock;
+    private final AtomicReference<Role> role;
+
+    public Pulse(Clock clock) {
+        this.clock = clock;
+        role = new AtomicReference<>(new Starting(new Heartbeat(clock)));
+    }
+
+    public void starting() {
+        role.set(new Starting(new Heartbeat(clock)));
+    }
+
+    /// Call it after each try to lead.
+    public void standingBy() {
+        role.set(new StandingBy(new Heartbeat(clock)));
+    }
+
+    /// Lasts until the result is closed.
+    public AutoCloseable leading(Leader leader) {
+        var leading = new Leading(leader);
+        role.set(leading);
+        return () -> role.compareAndSet(leading, new Starting(new Heartbeat(clock)));
+    }
+
+    /// Returns why only a restart will help; empty while the bot is alive.
+    public Optional<String> hang() {
+        return switch (role.get()) {
+            case Starting(var since) ->
+                unless(
+                        since.endedWithin(LONGEST_START),
+                        "My start has taken over " + LONGEST_START.toMinutes() + " minutes.");
+            case StandingBy(var lastTry) ->
+                unless(
+                        lastTry.endedWithin(HANGS),
+                        "My try to lead has hung for over " + HANGS.toMinutes() + " minutes.");
+            case Leading(var leader) ->
+                unless(
+                        leader.heartbeat().endedWithin(HANGS),
+                        "My engine has hung for over " + HANGS.toMinutes() + " minutes.");
+        };
+    }
+
+    /// Returns why pages and alerts should go to another bot; empty if this one serves them.
+    Optional<String> unready() {
+        return switch (role.get()) {
+            case Starting _ -> Optional.of("I am starting or reloading.");
+            case StandingBy _ -> Optional.of("I stand by.");
+            case Leading(var leader) ->
+                unless(leader.heartbeat().succeededWithin(STALE), "I lead, but my engine hangs or fails. See my log.");
+        };
+    }
+
+    Optional<Leader> leader() {
+        return role.get() instanceof Leading(var leader) ? Optional.of(leader) : Optional.empty();
+    }
+
+    private static Optional<String> unless(boolean isWell, String trouble) {
+        return isWell ? Optional.empty() : Optional.of(trouble);
+    }
+}

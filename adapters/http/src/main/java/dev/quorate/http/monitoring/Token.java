@@ -1,0 +1,44 @@
+package dev.quorate.http.monitoring;
+
+import dev.quorate.http.Call;
+import dev.quorate.http.Reply;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+
+/// A secret that a caller shows as `Authorization: Bearer TOKEN`.
+public final class Token {
+
+    public static final int SHORTEST = 16;
+
+    private static final String SCHEME = "Bearer ";
+
+    private final byte[] secret;
+
+    public Token(String secret) {
+        if (!isFit(secret)) {
+            throw new IllegalArgumentException("not fit for a token");
+        }
+        this.secret = secret.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// Whether the text is too long to be guessed, and arrives unchanged in a header.
+    public static boolean isFit(String text) {
+        return text.length() >= SHORTEST
+                && text.length() <= 1024
+                && text.chars().allMatch(c -> c > ' ' && c <= '~');
+    }
+
+    /// The time of the comparison depends only on the length of what the caller sent.
+    boolean isShownBy(Call call) {
+        return call.header("Authorization")
+                .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
+                .map(header -> header.substring(SCHEME.length()).strip().getBytes(StandardCharsets.UTF_8))
+                .filter(shown -> MessageDigest.isEqual(shown, secret))
+                .isPresent();
+    }
+
+    static Reply missing(String key) {
+        return Reply.text(401, "Send the token from `" + key + "` as `Authorization: Bearer TOKEN`.")
+                .with("WWW-Authenticate", "Bearer");
+    }
+}

@@ -1,0 +1,183 @@
+package dev.quorate.http.monitoring;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.watch.Alert;
+import dev.quorate.http.Call;
+import dev.quorate.http.Reply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes Alertmanager's deliveries. Alertmanager repeats one after a 5xx and drops it after any 4xx, also after a 429.
+/// So whatever may work later gets a 503.
+final class Webhook {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
+
+    private static final int MOST_BYTES = 1 << 20;
+    private static final int MOST_ALERTS = 1000;
+    private static final Duration EACH = Duration.ofMillis(100);
+    private static final int BURST = 100;
+    private static final int AT_ONCE = 2;
+    private static final Duration FOR_A_TURN = Duration.ofSeconds(2);
+
+    private enum Outcome {
+        ACCEPTED(200),
+        MALFORMED(400),
+        UNAUTHORIZED(401),
+        NOT_FOUND(404),
+        TOO_LARGE(413),
+        LIMITED(503),
+        UNAVAILABLE(503);
+
+        private final int status;
+
+        Outcome(int status) {
+            this.status = status;
+        }
+    }
+
+    private final Pulse pulse;
+    private final Clock clock;
+    private final Semaphore turns = new Semaphore(AT_ONCE, true);
+    private final Map<Outcome, LongAdder> requests = new EnumMap<>(Outcome.class);
+    private final LongAdder matched = new LongAdder();
+    private final LongAdder unmatched = new LongAdder();
+    private final ObjectMapper json = AlertPayload.reader();
+    /// When the whole burst is allowed again.
+    private Duration rested;
+
+    Webhook(Pulse pulse, Clock clock) {
+        this.pulse = pulse;
+        this.clock = clock;
+        rested = clock.elapsed();
+        List.of(Outcome.values()).forEach(outcome -> requests.put(outcome, new LongAdder()));
+    }
+
+    /// The token comes first, so that a stranger uses up none of the limits and learns no cluster's name.
+    Reply answer(Call call, Optional<Token> token, Optional<String> cluster) throws IOException {
+        if (token.isEmpty()) {
+            return reply(Outcome.NOT_FOUND, "The webhook is off. `http.alerts-token-file` switches it on.");
+        }
+        if (!token.get().isShownBy(call)) {
+            count(Outcome.UNAUTHORIZED);
+            return Token.missing("http.alerts-token-file");
+        }
+        var leader = pulse.leader();
+        if (leader.isEmpty()) {
+            return reply(Outcome.UNAVAILABLE, "I do not lead now. Send it again, or to the bot that is ready.");
+        }
+        if (!isWithinRate() || !getsTurn()) {
+            return reply(Outcome.LIMITED, "Too many deliveries. Send it again.").with("Retry-After", "1");
+        }
+        try {
+            return read(call, leader.get(), cluster);
+        } finally {
+            turns.release();
+        }
+    }
+
+    private Reply read(Call call, Leader leader, Optional<String> word) throws IOException {
+        var body = call.body(MOST_BYTES);
+        if (body.isEmpty()) {
+            return tooLarge();
+        }
+        var cluster = word.filter(Address::isValid)
+                .map(ClusterName::new)
+                .filter(name -> leader.board().cluster(name).isPresent());
+        if (word.isPresent() && cluster.isEmpty()) {
+            return reply(Outcome.NOT_FOUND, "No cluster has this name. Write it as in my configuration.");
+        }
+        return switch (AlertPayload.of(body.get(), json)) {
+            case AlertPayload.Malformed(var why) -> reply(Outcome.MALFORMED, why);
+            case AlertPayload.Read(var alerts) ->
+                alerts.size() > MOST_ALERTS ? tooLarge() : take(leader, cluster, alerts);
+        };
+    }
+
+    private Reply take(Leader leader, Optional<ClusterName> cluster, List<Alert> alerts) {
+        try {
+            var taken = leader.alerts()
+                    .take(
+                            cluster,
+                            alerts.stream().filter(alert -> !isEcho(alert)).toList());
+            matched.add(taken.known());
+            unmatched.add(taken.strangers());
+            return reply(
+                    Outcome.ACCEPTED,
+                    "Alerts taken: " + taken.known() + ". Alerts that fit none of my clusters: " + taken.strangers()
+                            + ".");
+        } catch (Journal.JournalException e) {
+            LOG.warn("alerts were not stored, and their sender is asked to repeat them: {}", e.getMessage());
+            return reply(Outcome.UNAVAILABLE, "My store failed. Send it again.");
+        }
+    }
+
+    /// The rules that we ship only repeat what the bot has said.
+    private static boolean isEcho(Alert alert) {
+        return "quorate".equals(alert.labels().get("origin"));
+    }
+
+    private synchronized boolean isWithinRate() {
+        var now = clock.elapsed();
+        var next = (rested.compareTo(now) > 0 ? rested : now).plus(EACH);
+        if (next.minus(now).compareTo(EACH.multipliedBy(BURST)) > 0) {
+            return false;
+        }
+        rested = next;
+        return true;
+    }
+
+    private boolean getsTurn() {
+        try {
+            return turns.tryAcquire(FOR_A_TURN.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private Reply tooLarge() {
+        return reply(
+                Outcome.TOO_LARGE,
+                "I take at most 1 MiB and " + MOST_ALERTS + " alerts at once. Set `max_alerts: 200` in Alertmanager.");
+    }
+
+    private Reply reply(Outcome outcome, String words) {
+        count(outcome);
+        return Reply.text(outcome.status, words);
+    }
+
+    private void count(Outcome outcome) {
+        Objects.requireNonNull(requests.get(outcome)).increment();
+    }
+
+    void addTo(Families out) {
+        out.counter(
+                "quorate_webhook_requests",
+                "Deliveries to the webhook for alerts.",
+                to -> requests.forEach((outcome, count) ->
+                        to.add(count.doubleValue(), "outcome", outcome.name().toLowerCase(Locale.ROOT))));
+        out.counter(
+                "quorate_webhook_alerts",
+                "Alerts in accepted deliveries. Nobody is told of those that match no cluster.",
+                to -> {
+                    to.add(matched.doubleValue(), "outcome", "matched");
+                    to.add(unmatched.doubleValue(), "outcome", "unmatched");
+                });
+    }
+}

@@ -1,0 +1,42 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.deploy.yaml.Section;
+import dev.quorate.deploy.yaml.YamlField;
+import dev.quorate.http.monitoring.Token;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The files with the tokens that Prometheus and Alertmanager show.
+public record HttpTokens(Optional<SecretFile> metrics, Optional<SecretFile> alerts) {
+
+    static HttpTokens read(Section http) {
+        return new HttpTokens(
+                http.find("metrics-token-file").map(HttpTokens::file),
+                http.find("alerts-token-file").map(HttpTokens::file));
+    }
+
+    public List<SecretFile> files() {
+        return Stream.concat(metrics.stream(), alerts.stream()).toList();
+    }
+
+    private static SecretFile file(YamlField field) {
+        var file = SecretFile.at(field, "/etc/quorate/token");
+        if (Files.isRegularFile(file.path()) && !holdsToken(file)) {
+            field.note("a token is one word of at least " + Token.SHORTEST
+                    + " ASCII characters; run openssl rand -hex 32 >" + file.path());
+        }
+        return file;
+    }
+
+    private static boolean holdsToken(SecretFile file) {
+        try {
+            return Token.isFit(file.read());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+}

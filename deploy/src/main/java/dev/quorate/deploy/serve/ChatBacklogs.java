@@ -1,0 +1,36 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.http.monitoring.Leader;
+import dev.quorate.journal.SqlJournal;
+import dev.quorate.journal.Undelivered;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Counts what waits for each chat ahead of time, so that a scrape never waits for the store.
+final class ChatBacklogs {
+
+    private final List<ChatPort> chats;
+    private final SqlJournal journal;
+    private final Map<String, Undelivered> counted = new ConcurrentHashMap<>();
+
+    ChatBacklogs(List<ChatPort> chats, SqlJournal journal) {
+        this.chats = List.copyOf(chats);
+        this.journal = journal;
+    }
+
+    void count() {
+        chats.forEach(chat -> counted.put(chat.chat(), journal.undelivered(chat.chat())));
+    }
+
+    List<Leader.Chat> latest() {
+        return chats.stream()
+                .map(chat -> {
+                    var backlog = counted.getOrDefault(chat.chat(), new Undelivered(0, Optional.empty()));
+                    return new Leader.Chat(chat.chat(), chat.trouble().isEmpty(), backlog.entries(), backlog.oldest());
+                })
+                .toList();
+    }
+}

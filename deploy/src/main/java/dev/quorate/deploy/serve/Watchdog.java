@@ -1,0 +1,67 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.port.Clock;
+import dev.quorate.http.monitoring.Pulse;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Feeds systemd's watchdog for as long as `/healthz` would say ok. systemd restarts a bot that stops doing so.
+public final class Watchdog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
+
+    /// A few feedings may be lost or late.
+    private static final int FEEDINGS = 4;
+
+    private final NotifySocket systemd;
+    private final Duration limit;
+    private final Pulse pulse;
+
+    private Watchdog(NotifySocket systemd, Duration limit, Pulse pulse) {
+        this.systemd = systemd;
+        this.limit = limit;
+        this.pulse = pulse;
+    }
+
+    /// Empty unless a unit with `WatchdogSec` has started the bot.
+    public static Optional<Watchdog> of(Map<String, String> environment, Pulse pulse) {
+        var socket = environment.getOrDefault("NOTIFY_SOCKET", "");
+        var micros = environment.getOrDefault("WATCHDOG_USEC", "");
+        return socket.isEmpty() || !micros.matches("[1-9][0-9]{0,17}")
+                ? Optional.empty()
+                : Optional.of(new Watchdog(
+                        new NotifySocket(socket), Duration.of(Long.parseLong(micros), ChronoUnit.MICROS), pulse));
+    }
+
+    /// On a thread of the system, because virtual ones wait while a start keeps all processors busy.
+    public void start(Clock clock) {
+        Thread.ofPlatform().daemon().name("watchdog").start(() -> {
+            try {
+                while (true) {
+                    feed();
+                    clock.pause(limit.dividedBy(FEEDINGS));
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    void feed() {
+        var hang = pulse.hang();
+        if (hang.isPresent()) {
+            LOG.error("{} systemd will restart me.", hang.get());
+            return;
+        }
+        try {
+            systemd.send("WATCHDOG=1");
+        } catch (IOException e) {
+            LOG.warn("systemd's watchdog was not fed", e);
+        }
+    }
+}

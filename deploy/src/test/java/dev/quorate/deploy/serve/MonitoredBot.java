@@ -1,0 +1,170 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.ScriptedChat;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.watch.Alerts;
+import dev.quorate.core.watch.Board;
+import dev.quorate.core.watch.ClusterView;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.http.Routes;
+import dev.quorate.http.monitoring.Heartbeat;
+import dev.quorate.http.monitoring.Leader;
+import dev.quorate.runbooks.Runbooks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// A leading bot with a real listener and a rehearsal cluster. Its watch looks when the test lets time pass.
+final class MonitoredBot implements AutoCloseable {
+
+    static final String ALERTS_TOKEN = "token-of-alertmanager";
+    static final String METRICS_TOKEN = "token-of-prometheus";
+
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:00:00Z"));
+    final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("lab"), 3, clock);
+    final ScriptedChat chat = new ScriptedChat("console");
+    final Web web = new Web("1.2.3", clock);
+    final Heartbeat heartbeat = new Heartbeat(clock);
+    final int port = freePort();
+    final Engine engine;
+
+    private final HttpClient client = HttpClient.newBuilder()
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
+    private int said;
+
+    /// `keys` are further ones of `http`, each after a comma.
+    MonitoredBot(Path folder, String keys) {
+        var files = ConfigurationFolder.in(folder);
+        files.put("alerts-token", ALERTS_TOKEN + "\n", "rw-------");
+        files.put("metrics-token", METRICS_TOKEN + "\n", "rw-------");
+        var read = ConfigurationFile.read(files.write(
+                ConfigurationFolder.CONSOLE_ONLY + "defaults: {watch: true}\nhttp: {listen: " + port + keys + "}\n"));
+        engine = new Engine(
+                new Parts(
+                        List.of(new Watched(cluster.inventory(List.of("console:ops")), cluster, cluster)),
+                        Runbooks.all(),
+                        read.policy(),
+                        read.people(),
+                        new MemoryJournal().store(),
+                        clock),
+                read.watch());
+        engine.connect(List.of(chat));
+        engine.recover();
+        web.configure(read.http(), Routes.NONE);
+        leads(views -> views, engine.watch());
+    }
+
+    /// `shown` adds what a rehearsal lacks. The bot's Slack is away, and three messages wait for it.
+    AutoCloseable leads(UnaryOperator<List<ClusterView>> shown, Alerts alerts) {
+        var board = new Board() {
+            @Override
+            public List<ClusterView> clusters() {
+                return shown.apply(engine.watch().clusters());
+            }
+
+            @Override
+            public Duration lag() {
+                return Duration.ofMillis(1500);
+            }
+        };
+        var slack = new Leader.Chat("slack", false, 3, Optional.of(clock.now()));
+        return web.pulse().leading(new Leader(board, alerts, engine::activity, () -> List.of(slack), heartbeat));
+    }
+
+    void seconds(int count) throws InterruptedException {
+        for (var left = count; left > 0; left -= 10) {
+            clock.advance(Duration.ofSeconds(10));
+            heartbeat.around(engine::tick);
+            engine.watch().lookOnce();
+        }
+    }
+
+    /// Returns the id of the plan.
+    String asks(String words) throws InterruptedException {
+        says("alice", words);
+        return ((Notice.CardShown) chat.await(Notice.CardShown.class::isInstance, SOON))
+                .card()
+                .request()
+                .plan()
+                .digest()
+                .brief();
+    }
+
+    void approves(String plan) throws InterruptedException {
+        says("bob", "approve " + plan);
+        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.DONE, SOON);
+    }
+
+    private void says(String who, String words) {
+        engine.handle(new Incoming(new People.Account("unix", who), new Place("console:ops", "t" + ++said), words));
+    }
+
+    String metrics() {
+        return get("/metrics").body();
+    }
+
+    HttpResponse<String> get(String path, String... headers) {
+        return send(HttpRequest.newBuilder(), path, headers);
+    }
+
+    HttpResponse<String> post(String path, String body, String... headers) {
+        return send(HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofString(body)), path, headers);
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request, String path, String... headers) {
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        try {
+            return client.send(
+                    request.uri(URI.create("http://127.0.0.1:" + port + path))
+                            .timeout(SOON)
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    static int freePort() {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        web.close();
+        engine.close();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.core.cluster.CertificateChain;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.Credentials;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.port.Inventory;
+import dev.quorate.core.watch.ClusterView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Gives a view of the rehearsal cluster what a real one has too: certificates and proven snapshots.
+final class RichViews {
+
+    private RichViews() {}
+
+    static CertificateChain certificate(String name) {
+        try {
+            return CertificateChain.parse(Files.readString(Path.of(
+                            "../bot-core/src/test/resources/dev/quorate/core/detect/certificates", name + ".pem")))
+                    .orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The proof is 5 s younger than the snapshot.
+    static Snapshot snapshot(long second, Proof.Kind proof) {
+        var at = Instant.ofEpochSecond(second);
+        return new Snapshot(at, "/s/" + second, 1, "", 1)
+                .with(Provenance.OF_A_PLAN.with(new Proof(proof, at.plusSeconds(5), "")));
+    }
+
+    static ClusterView of(ClusterView view, String name, CertificateChain shown, List<Snapshot> snapshots) {
+        var seen = view.seen().orElseThrow();
+        var vitals = new HashMap<>(seen.exam().endpoints());
+        var authority = new Credentials(
+                Optional.of(new Credentials.Pem("/ca.pem", Optional.of(certificate("ca")))),
+                Optional.empty(),
+                Optional.empty());
+        vitals.replaceAll((url, read) -> new Vitals(
+                authority, new Contact.Tls(url.host(), shown, List.of(), false), read.denial(), read.samples()));
+        var named = new ClusterName(name);
+        return new ClusterView(
+                new Inventory(named, view.inventory().endpoints(), List.of(), List.of()),
+                true,
+                Optional.of(new ClusterState(named, seen.at(), seen.endpoints(), List.of(), snapshots)
+                        .with(new Examination(Map.of(), vitals))),
+                view.headline(),
+                view.findings(),
+                view.past(),
+                view.quietUntil());
+    }
+}
