@@ -19,6 +19,7 @@ import dev.quorate.deploy.forgery.Scene;
 import dev.quorate.deploy.forgery.SeenRefusal;
 import dev.quorate.deploy.forgery.Speaker;
 import dev.quorate.deploy.forgery.Verb;
+import dev.quorate.deploy.page.LinkCounter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +89,8 @@ final class DiscordFixture implements ChatFixture {
                         new Token(FakeDiscord.TOKEN),
                         Set.of(FakeDiscord.GUILD)),
                 new DiscordChat.Commands(scene.engine().offers(), scene.engine()::candidates),
-                new RemoteChat.Needs(scene.store(), _ -> List.of(), scene.engine()::via, new WallClock()));
+                new RemoteChat.Needs(
+                        scene.store(), _ -> List.of(), scene.engine()::via, new WallClock(), LinkCounter.PAGE));
     }
 
     private static Map<String, List<String>> bound() {

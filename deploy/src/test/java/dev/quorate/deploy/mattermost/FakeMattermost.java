@@ -89,6 +89,14 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
                 .toList();
     }
 
+    /// The channels with a post that has these words. The bot's direct channel with bob is `tobob`.
+    synchronized List<String> channelsWith(String words) {
+        return posts.stream()
+                .filter(post -> post.toString().contains(words))
+                .map(post -> post.path("channel_id").asText())
+                .toList();
+    }
+
     synchronized void delete(String id) {
         posts.removeIf(post -> post.path("id").asText().equals(id)
                 || post.path("root_id").asText().equals(id));
@@ -144,6 +152,19 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
             case "GET channels/ID" -> new Answer(200, channel);
             case "GET channels/ID/posts" -> page(id, query);
             case "GET posts/ID" -> found(post(id));
+            case "POST channels/direct" -> {
+                var pair = JSON.readTree(body);
+                yield pair.size() == 2
+                                && pair.get(0).asText().equals(BOT)
+                                && users.containsKey(pair.get(1).asText())
+                        ? new Answer(
+                                201,
+                                JSON.createObjectNode()
+                                        .put(
+                                                "id",
+                                                id("to" + pair.get(1).asText().replaceFirst("x+$", ""))))
+                        : no(400, "api.context.invalid_body_param.app_error");
+            }
             case "POST posts" -> create((ObjectNode) JSON.readTree(body));
             case "PUT posts/ID/patch" ->
                 post(id).isEmpty()

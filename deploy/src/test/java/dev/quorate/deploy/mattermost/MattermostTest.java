@@ -12,6 +12,7 @@ import dev.quorate.core.port.People;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.forgery.Scene;
+import dev.quorate.deploy.page.LinkCounter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,8 @@ class MattermostTest {
                     scene.store(),
                     _ -> List.of(FakeMattermost.id("gone"), FakeMattermost.id("bob")),
                     scene.engine()::via,
-                    new WallClock()));
+                    new WallClock(),
+                    LinkCounter.PAGE));
 
     MattermostTest() throws IOException, InterruptedException {
         scene.catchUp();
@@ -100,6 +102,18 @@ class MattermostTest {
         Objects.requireNonNull(server.users.get(FakeMattermost.id("bob"))).put(field, value);
         server.says("bob", "ops", card(), approval());
         isRefused(why);
+    }
+
+    @Test
+    void the_link_to_the_page_comes_as_a_direct_message_and_a_card_leads_to_its_run() {
+        scene.engine().connect(new LinkCounter());
+        server.says("bob", "ops", "", "@quorate page");
+        awaitTold("in a direct message");
+        ask();
+
+        assertThat(server.channelsWith(LinkCounter.SECRET)).containsExactly(FakeMattermost.id("tobob"));
+        assertThat(scene.told().toString()).doesNotContain(LinkCounter.SECRET);
+        awaitTold("(https://quorate.example.com/runs/" + scene.runs().getFirst() + ")");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.quorate.deploy.forgery.Scene;
 import dev.quorate.deploy.forgery.SeenRefusal;
 import dev.quorate.deploy.forgery.Speaker;
 import dev.quorate.deploy.forgery.Verb;
+import dev.quorate.deploy.page.LinkCounter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,12 @@ final class SlackFixture implements ChatFixture {
 
         chat = new SlackChat(
                 settings(slack),
-                new RemoteChat.Needs(scene.store(), _ -> List.copyOf(called), scene.engine()::via, new WallClock()));
+                new RemoteChat.Needs(
+                        scene.store(),
+                        _ -> List.copyOf(called),
+                        scene.engine()::via,
+                        new WallClock(),
+                        LinkCounter.PAGE));
         scene.connect(chat);
         chat.start(scene.engine(), Menus.of(scene.engine()));
         Waiting.until("a socket", () -> slack.openSockets() > 0);

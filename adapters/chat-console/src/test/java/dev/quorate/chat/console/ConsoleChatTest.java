@@ -2,6 +2,7 @@ package dev.quorate.chat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People;
@@ -44,6 +45,23 @@ final class ConsoleChatTest {
             assertThat(fixture.nextReceived())
                     .isEqualTo(
                             new Incoming(new People.Account("unix", ME), new Place("console:ops", thread), "health"));
+        }
+    }
+
+    @Test
+    void a_private_link_reaches_the_asker_and_neither_the_room_nor_its_backlog() throws Exception {
+        fixture.on("page", (chat, place) -> {
+            var _ = chat.confide(place, "yours", new Sheet.Link("Open", "http://secret"));
+            chat.tell(place, new Notice.Answered("end"));
+        });
+        try (var asker = fixture.rawClient().in("ops");
+                var other = fixture.rawClient().in("ops")) {
+            asker.send("{\"say\":\"page\"}");
+            assertThat(asker.textsUpTo("end")).contains("yours\nhttp://secret");
+            assertThat(other.textsUpTo("end").toString()).doesNotContain("secret");
+            try (var late = fixture.rawClient().in("ops")) {
+                assertThat(late.textsUpTo("end").toString()).doesNotContain("secret");
+            }
         }
     }
 

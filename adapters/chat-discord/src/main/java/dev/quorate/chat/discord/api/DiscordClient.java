@@ -102,7 +102,7 @@ public final class DiscordClient implements ChatClient<MessageCreateData> {
         var opened = rest.call(Call.post("users/@me/channels", Payloads.object().put("recipient_id", user)));
         return Advice.of(opened, DiscordClient::id)
                 .then(channel -> Advice.of(
-                        rest.call(Call.post(MESSAGES, Payloads.direct(message), channel)),
+                        rest.call(Call.post(MESSAGES, Payloads.direct(channel, message), channel)),
                         _ -> Privately.IN_A_DIRECT_MESSAGE));
     }
 

@@ -56,8 +56,9 @@ final class Payloads {
         return body.put("flags", body.path("flags").asInt() | MessageFlag.EPHEMERAL.getValue());
     }
 
-    static ObjectNode direct(MessageCreateData message) {
-        return whole(message, List.of());
+    static ObjectNode direct(String channel, MessageCreateData message) {
+        var body = whole(message, List.of());
+        return once(body, HiddenKey.nonce(channel, "direct", body.toString()));
     }
 
     /// Builds the public fallback for a private reply.

@@ -55,7 +55,9 @@ final class CommandTree {
             "help");
 
     /// Only questions: a guild's limits on who may use its `/quorate` do not apply to the global one.
-    private static final Set<String> GLOBAL = Set.of("check-upgrade", "diagnose");
+    private static final List<String> GLOBAL = List.of("page", "check-upgrade", "diagnose");
+
+    private static final int MOST_ON_A_LEVEL = 25;
 
     /// Released both on top and under `more`.
     private static final String TWICE = "restore-cluster-from";
@@ -88,12 +90,15 @@ final class CommandTree {
 
     /// Returns the command to register in a guild. Throws if the commands do not fit even with the group.
     SlashCommandData data() {
-        var more = subcommands(name -> !ON_TOP.contains(name) || name.equals(TWICE));
+        Predicate<String> below = name -> !ON_TOP.contains(name) || name.equals(TWICE);
+        var tooMany = byName.keySet().stream().filter(below).count() - MOST_ON_A_LEVEL;
+        var onlyGlobal = GLOBAL.stream().limit(Math.max(0, tooMany)).toList();
+        var more = subcommands(below.and(name -> !onlyGlobal.contains(name)));
         return root().addSubcommands(subcommands(ON_TOP::contains))
                 .addSubcommandGroups(new SubcommandGroupData(MORE, "More plans and questions").addSubcommands(more));
     }
 
-    /// Returns the command to register for the app. All that it has is also under `more`.
+    /// Returns the command to register for the app. All that it has is also under `more`, while there is room.
     SlashCommandData global() {
         return root().setContexts(InteractionContextType.GUILD).addSubcommands(subcommands(GLOBAL::contains));
     }

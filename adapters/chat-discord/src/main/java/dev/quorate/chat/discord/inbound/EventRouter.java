@@ -58,7 +58,7 @@ final class EventRouter implements EventListener {
                 .queue(
                         _ -> {},
                         why -> LOG.warn(
-                                "Discord did not take the global /{}: {}. Its commands also work under `more`",
+                                "Discord did not take the global /{}: {}. Mention me for its commands",
                                 CommandTree.ROOT,
                                 why.getMessage()));
     }

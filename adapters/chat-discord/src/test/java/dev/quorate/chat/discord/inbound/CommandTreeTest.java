@@ -59,6 +59,25 @@ final class CommandTreeTest {
     }
 
     @Test
+    void a_full_group_gives_up_only_what_the_global_command_has() {
+        var free = 25 - more(grammar(0)).size();
+        var crowded = grammar(free + 1, "replace");
+
+        assertThat(more(grammar(free, "replace"))).hasSize(25).contains("page");
+        assertThat(more(crowded)).hasSize(25).doesNotContain("page").contains("diagnose");
+        assertThat(new CommandTree(crowded.offers()).global().getSubcommands())
+                .extracting(SubcommandData::getName)
+                .contains("page");
+    }
+
+    private static List<String> more(Grammar grammar) {
+        return new CommandTree(grammar.offers())
+                .data().getSubcommandGroups().getFirst().getSubcommands().stream()
+                        .map(SubcommandData::getName)
+                        .toList();
+    }
+
+    @Test
     void what_has_no_room_in_groups_either_is_refused_when_the_bot_starts() {
         assertThatThrownBy(() -> new CommandTree(grammar(40, "replace").offers()).data())
                 .isInstanceOf(IllegalArgumentException.class);

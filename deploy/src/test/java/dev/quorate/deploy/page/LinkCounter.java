@@ -1,0 +1,25 @@
+package dev.quorate.deploy.page;
+
+import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.port.Entrance;
+import dev.quorate.core.port.People;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Stands for the page in a chat's test, and remembers for whom it made links.
+public final class LinkCounter implements Entrance {
+
+    public static final String SECRET = "0123456789abcdef0123456789abcdef01234567";
+    public static final String LINK = "https://quorate.example.com/login?ticket=" + SECRET;
+    public static final Optional<PageAddress> PAGE = Optional.of(new PageAddress("https://quorate.example.com"));
+
+    /// Each is an account and a room.
+    public final List<String> given = new CopyOnWriteArrayList<>();
+
+    @Override
+    public String link(People.Account account, String room) {
+        given.add(account + " in " + room);
+        return LINK;
+    }
+}
