@@ -32,8 +32,6 @@ import java.util.TreeMap;
 /// and is sealed, listed and exported like any other.
 record Quieting(Parts parts, Rooms rooms, Ledger ledger, Notifier notifier, Watch watch, Quiets quiets) {
 
-    static final String RUNBOOK = "quiet";
-
     void answer(Incoming incoming, ParsedCommand.Quiet quiet) {
         var person = parts.people().whois(incoming.account());
         if (person.isEmpty()) {
@@ -82,7 +80,7 @@ record Quieting(Parts parts, Rooms rooms, Ledger ledger, Notifier notifier, Watc
                 : person + " has asked me to keep quiet about " + cluster + " until " + Utc.day(until)
                         + ". Until then I call nobody, even if it loses its quorum. `quiet " + cluster
                         + " off` ends that.";
-        var ask = new Ask(RUNBOOK, cluster, Map.of(), quiet.reason(), person);
+        var ask = new Ask(Quiets.RUNBOOK, cluster, Map.of(), quiet.reason(), person);
         var origin = new Origin(List.of(incoming.account().toString()), "", Duration.ZERO);
         ledger.note(
                 Request.of(plan(title, ask, now), parts.policy(), now, origin),

@@ -12,6 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Until when each cluster begins no message. Only the leading bot writes this, so it reads each entry once.
 public final class Quiets {
 
+    /// The runbook that the record names for a `quiet`.
+    public static final String RUNBOOK = "quiet";
+
     public static final Duration LONGEST = Duration.ofDays(7);
 
     private final Notebook notebook;

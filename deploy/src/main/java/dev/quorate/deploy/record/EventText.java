@@ -119,7 +119,12 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
 
     private String verified(RunEvent.Verified event) {
         return title(event.mark()) + ": " + (event.already() ? "already so" : "proven" + after()) + said(event.proof())
-                + " [" + event.evidence().source() + " at "
+                + evidence(event);
+    }
+
+    /// How the line of a proof ends.
+    static String evidence(RunEvent.Verified event) {
+        return " [" + event.evidence().source() + " at "
                 + Times.milli(event.evidence().at()) + " in "
                 + Times.words(event.evidence().took()) + "; " + event.quorum().words() + "]";
     }

@@ -78,9 +78,15 @@ public final class RunHistory {
                 .toList();
     }
 
+    /// For the web page, whose timeline shows what the brackets after a proof would say.
     List<RunTexts.Told> told() {
         return told.stream()
-                .flatMap(event -> event.lines().stream().map(line -> new RunTexts.Told(event.entry(), line)))
+                .flatMap(event -> event.lines().stream()
+                        .map(line -> new RunTexts.Told(
+                                event.entry(),
+                                event.entry().event() instanceof RunEvent.Verified proof
+                                        ? line.replace(EventText.evidence(proof), "")
+                                        : line)))
                 .toList();
     }
 

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -88,11 +89,20 @@ final class BrowserTest {
                     "/runs/" + night.running(),
                     "done",
                     "/runs/" + night.done(),
+                    "quiet",
+                    "/runs/" + night.quiet(),
                     "record",
                     "/record");
             for (var page : pages.entrySet()) {
                 check(stage, page.getKey(), page.getValue() + "?paused=1");
             }
+            browser.open(stage.base());
+            keep("wall");
+
+            var healthy = stage.look("registry");
+            IntStream.range(18, 1000).forEach(number -> stage.twin(healthy, "edge-" + number));
+            stage.configure(PageStage.people("alice"), Optional.empty());
+            check(stage, "thousand", "/?paused=1");
         }
     }
 
@@ -168,6 +178,14 @@ final class BrowserTest {
         }
     }
 
+    private void keep(String name) throws IOException {
+        if (Boolean.getBoolean("pictures")) {
+            Files.write(
+                    Files.createDirectories(Path.of("target/pictures/page")).resolve(name + ".png"),
+                    browser.picture(2600));
+        }
+    }
+
     private void signIn(PageStage stage) {
         browser.open(stage.link("alice", OPS));
         browser.choose("Sign in");
@@ -181,12 +199,7 @@ final class BrowserTest {
             for (var dark : List.of(false, true)) {
                 var shown = name + "-" + screen.name() + (dark ? "-dark" : "");
                 browser.use(screen, dark);
-                if (Boolean.getBoolean("pictures")) {
-                    Files.write(
-                            Files.createDirectories(Path.of("target/pictures/page"))
-                                    .resolve(shown + ".png"),
-                            browser.picture(2600));
-                }
+                keep(shown);
                 assertThat(browser.ask("document.documentElement.scrollWidth").asInt())
                         .as(shown)
                         .isEqualTo(screen.width());

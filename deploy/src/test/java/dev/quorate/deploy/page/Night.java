@@ -20,7 +20,7 @@ import java.util.Random;
 import java.util.Set;
 
 /// A bad night in a small fleet, for the browser and for the manual's pictures. The members' figures are made up.
-record Night(PageStage stage, RunId done, RunId running) {
+record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
 
     private static final List<String> CALM = List.of(
             "prod-us",
@@ -50,6 +50,7 @@ record Night(PageStage stage, RunId done, RunId running) {
         var backup = stage.ask("prod-eu", "save snapshot", "the kernel is upgraded tonight");
         stage.decide("bob", backup, "approve %s");
         stage.await(backup, RunState.DONE);
+        var quiet = stage.ask("k8s-lab", "quiet 2m", "the rack is moved");
         stage.clock.advance(Duration.ofMinutes(7));
 
         stage.cluster("patroni-search").wipe(2);
@@ -77,7 +78,7 @@ record Night(PageStage stage, RunId done, RunId running) {
                 past(stage.clock.now()),
                 Optional.empty()));
         stage.configure(PageStage.people("alice", "bob"), Optional.empty());
-        return new Night(stage, done, running);
+        return new Night(stage, done, running, quiet);
     }
 
     private static RunId replaced(PageStage stage, String cluster, String host, String reason) {

@@ -149,6 +149,18 @@ final class PageContentTest {
     }
 
     @Test
+    void a_quiet_is_shown_without_steps_or_votes() {
+        var run = stage.ask("prod", "quiet 2h", "the rack is moved");
+        stage.await(run, RunState.DONE);
+
+        assertThat(alice.get("/record").body())
+                .contains("Keep quiet about prod until 2026-11-22 05:04", "noted", "the rack is moved");
+        assertThat(alice.get("/runs/" + run).body())
+                .contains("Keep quiet about prod", "alice, 2026-11-22", "the rack is moved")
+                .doesNotContain("step", "Phases", "http-equiv");
+    }
+
+    @Test
     void the_record_is_paged_searched_and_exported() {
         var first = stage.ask("west", "save snapshot", "=HYPERLINK(\"x\");@INC-7");
         stage.decide("bob", first, "approve %s");

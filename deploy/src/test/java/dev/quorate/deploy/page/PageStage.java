@@ -33,6 +33,7 @@ import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import dev.quorate.core.watch.Board;
 import dev.quorate.core.watch.ClusterView;
+import dev.quorate.core.watch.WatchSettings;
 import dev.quorate.deploy.forgery.HeldCluster;
 import dev.quorate.deploy.record.PageTexts;
 import dev.quorate.http.HttpListener;
@@ -93,15 +94,17 @@ final class PageStage implements Board, AutoCloseable {
             clusters.put(name, new HeldCluster(cluster));
             inventories.put(name, cluster.inventory(List.of(room)));
         });
-        engine = new Engine(new Parts(
-                clusters.keySet().stream().map(this::watched).toList(),
-                Runbooks.all(),
-                Policy.standard(),
-                people("alice", "bob"),
-                store,
-                Witness.NOBODY,
-                clock,
-                new RateLimit(1_000_000, Duration.ofSeconds(1))));
+        engine = new Engine(
+                new Parts(
+                        clusters.keySet().stream().map(this::watched).toList(),
+                        Runbooks.all(),
+                        Policy.standard(),
+                        people("alice", "bob"),
+                        store,
+                        Witness.NOBODY,
+                        clock,
+                        new RateLimit(1_000_000, Duration.ofSeconds(1))),
+                new WatchSettings(Map.of(), true, WatchSettings.EVERY));
         engine.connect(List.of(chat));
         engine.recover();
         try {

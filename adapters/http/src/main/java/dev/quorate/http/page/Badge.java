@@ -34,6 +34,9 @@ record Badge(String tone, String label) {
     }
 
     static Badge of(Progress run) {
+        if (QuietPage.isFor(run)) {
+            return new Badge(IDLE, "noted");
+        }
         var tone = switch (run.state()) {
             case RUNNING, PAUSED -> BUSY;
             case WAITING, STOPPED -> WARN;

@@ -137,7 +137,7 @@ record ClusterPage(
 
     private static String naming(ClusterName cluster, String command) {
         var parts = command.split("(?= because )", 2);
-        return parts[0].contains(" on " + cluster)
+        return parts[0].endsWith(" on " + cluster)
                 ? command
                 : parts[0] + " on " + cluster + (parts.length == 2 ? parts[1] : "");
     }

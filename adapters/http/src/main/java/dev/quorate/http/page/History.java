@@ -91,7 +91,10 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
             if (to == points.size() || !word(points.get(to)).equals(word(first))) {
                 var begin = window.share(first.second());
                 var end = to == points.size() ? 1 : window.share(points.get(to).second());
-                var labels = List.of(word(first) + " from " + Utc.clock(first.at()), word(first));
+                // The first stretch began before the history did.
+                var labels = from == 0
+                        ? List.of(word(first))
+                        : List.of(word(first) + " from " + Utc.clock(first.at()), word(first));
                 if (first.up()) {
                     up.add(Lanes.Bar.of(begin, end, first.leader() ? "lead" : Badge.GOOD, labels));
                 } else {

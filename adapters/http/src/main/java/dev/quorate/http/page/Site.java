@@ -221,6 +221,12 @@ public final class Site {
         if (cluster == null) {
             return missing("run", viewer);
         }
+        var asked = Progress.of(entries.subList(0, 1));
+        if (QuietPage.isFor(asked)) {
+            var page = QuietPage.of(asked);
+            return templates.render(
+                    200, "quiet", Frame.of(page.title(), viewer, sources.clock().now()), page);
+        }
         var file = "run-" + call.lastSegment();
         return switch (call.query("export").orElse("")) {
             case "md" -> download(file + ".md", "text/markdown", sources.texts().markdown(entries, veil));

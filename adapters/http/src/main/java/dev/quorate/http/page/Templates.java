@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 /// Fills the templates beside this class. Every value passes the veil and is escaped here, so no page can forget it.
 final class Templates {
 
-    private static final List<String> PAGES = List.of("overview", "cluster", "run", "record", "login", "message");
+    private static final List<String> PAGES =
+            List.of("overview", "cluster", "run", "quiet", "record", "login", "message");
     private static final String POLICY =
             "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none';"
                     + " frame-ancestors 'none'";

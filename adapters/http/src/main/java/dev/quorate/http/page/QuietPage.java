@@ -1,0 +1,24 @@
+package dev.quorate.http.page;
+
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.watch.Quiets;
+
+/// A `quiet`. The record keeps it as a run, but it has no vote, no step and no journal to show.
+record QuietPage(String title, String cluster, String clusterHref, String asked, String reason, String id) {
+
+    static boolean isFor(Progress run) {
+        return run.request().plan().ask().runbook().equals(Quiets.RUNBOOK);
+    }
+
+    static QuietPage of(Progress run) {
+        var plan = run.request().plan();
+        return new QuietPage(
+                plan.title(),
+                plan.ask().cluster().value(),
+                Link.to(plan.ask().cluster()),
+                run.request().asker() + ", " + Utc.day(run.request().posted()),
+                plan.ask().reason().orElse(""),
+                run.run().value());
+    }
+}
