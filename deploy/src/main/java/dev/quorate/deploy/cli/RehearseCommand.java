@@ -1,31 +1,22 @@
 package dev.quorate.deploy.cli;
 
 import dev.quorate.chat.console.CannotListen;
-import dev.quorate.chat.console.ConsoleChat;
-import dev.quorate.core.approval.Person;
-import dev.quorate.core.approval.Policy;
-import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.engine.Engine;
-import dev.quorate.core.engine.Parts;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.chat.console.IncidentReader;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
-import dev.quorate.core.rehearsal.Roster;
-import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
 import dev.quorate.journal.SqliteJournal;
-import dev.quorate.runbooks.Runbooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,10 +34,12 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
             .asIn("rehearse");
 
     private static final Logger LOG = LoggerFactory.getLogger(RehearseCommand.class);
-    private static final String ROOM = "console:ops";
+
+    /// How long the page outlasts the story.
+    private static final Duration STAY = Duration.ofMinutes(15);
 
     private interface Play {
-        int whileServing() throws InterruptedException;
+        int whileServing(RehearsalStage stage) throws InterruptedException;
     }
 
     private static Command of(Arguments given, Clock clock, Streams streams) {
@@ -57,7 +50,7 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
 
     @Override
     public int run() throws InterruptedException {
-        return serve(new MemoryJournal().store(), () -> {
+        return serve(new MemoryJournal().store(), _ -> {
             LOG.info(
                     "quorate {} ready, 1 rehearsal cluster, console at {}",
                     Build.running().version(),
@@ -74,69 +67,89 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
             var config = Files.writeString(folder.resolve("quorate.yaml"), "store: sqlite:record.db\n");
             var rehearsal = new RehearseCommand(folder.resolve("chat.sock"), clock, streams);
             try (var journal = SqliteJournal.open(folder.resolve("record.db"))) {
-                return rehearsal.serve(journal.store(), () -> rehearsal.play(journal, config));
+                return rehearsal.serve(journal.store(), stage -> rehearsal.play(stage, journal, config));
             }
         } catch (IOException | Journal.JournalException e) {
             return streams.failed("the record of the rehearsal cannot be written: " + e.getMessage());
         }
     }
 
-    private int play(Journal journal, Path config) {
+    private int play(RehearsalStage stage, Journal journal, Path config) throws InterruptedException {
         if (say("alice", "replace member 10.0.1.2 because its disk was wiped", "--no-wait") != Exit.GOOD) {
             return Exit.BAD;
         }
         var plan =
                 Progress.of(journal.entries(journal.runs().getFirst())).digest().brief();
         var code = say("bob", "approve " + plan);
+        streams.print(List.of(""));
+        if (code == Exit.GOOD && !printIncident(Notice.Incident.Stage.OVER)) {
+            return streams.failed("the watch did not say in time that it is over.");
+        }
+        var stays = Streams.isTerminal() && stage.link().isPresent();
         streams.print(List.of(
                 "",
                 "That cluster was simulated; nothing real was touched. To read its post-mortem:",
-                "  quorate record export " + plan + " --config " + config + " --format html > rehearsal.html",
-                "next: " + (Files.exists(Usage.CONFIG) ? "sudo " : "")
-                        + "quorate init ENDPOINT   (a member of your own cluster, as in 10.0.1.1:2379)"));
+                "  quorate record export " + plan + " --config " + config + " --format html > rehearsal.html"));
+        if (!stays) {
+            streams.print(List.of(
+                    "The page ends with this command. To keep it, and play the parts yourself:",
+                    "  quorate rehearse --socket " + socket));
+        }
+        streams.print(List.of("next: " + (Files.exists(Usage.CONFIG) ? "sudo " : "")
+                + "quorate init ENDPOINT   (a member of your own cluster, as in 10.0.1.1:2379)"));
+        if (stays) {
+            printLink(stage);
+            awaitEnter();
+        }
         return code;
+    }
+
+    /// Only on a terminal, so that no script waits.
+    private void awaitEnter() throws InterruptedException {
+        streams.print(List.of("Press Enter to end. I end by myself in " + STAY.toMinutes() + " minutes."));
+        Thread.ofPlatform()
+                .daemon()
+                .name("enter")
+                .start(() -> {
+                    var _ = IO.readln();
+                })
+                .join(STAY);
     }
 
     private int say(String person, String command, String... options) {
         streams.print(List.of("", person + "> " + command));
-        var words =
-                new ArrayList<>(List.of("chat", "--socket=" + socket, "--as=" + person, "--timeout=60", "-c", command));
-        words.addAll(List.of(options));
-        return new ChatCommand(Arguments.parse(words.toArray(String[]::new)), streams).run();
+        var all = Stream.concat(Stream.of("--timeout=60", "-c", command), Stream.of(options));
+        return chat(person, all.toArray(String[]::new)).run();
     }
 
     private int serve(Store store, Play play) throws InterruptedException {
-        var cluster = new SimulatedCluster(new ClusterName("rehearsal"), 3, clock);
-        cluster.wipe(2);
-        var parts = new Parts(
-                List.of(new Watched(cluster.inventory(List.of(ROOM)), cluster, cluster)),
-                Runbooks.all(),
-                Policy.standard(),
-                people(),
-                store,
-                clock);
-        try (var engine = new Engine(parts);
-                var console = new ConsoleChat(
-                        new ConsoleChat.Settings(socket, List.of(ROOM), ConsoleChat.AllowAs.OWNER),
-                        engine::complete,
-                        clock)) {
-            engine.connect(List.of(console));
-            engine.recover();
-            console.listen(engine);
-            return play.whileServing();
+        try (var stage = new RehearsalStage(socket, store, clock)) {
+            streams.print(List.of("etcd on 10.0.1.2 dies, and its disk is wiped. Nobody has asked anything yet.", ""));
+            stage.begin();
+            if (!printIncident(Notice.Incident.Stage.BEGUN)) {
+                return streams.failed("the watch did not notice the dead member in time.");
+            }
+            printLink(stage);
+            return play.whileServing(stage);
         } catch (CannotListen e) {
             return streams.failed(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Roster people() {
-        return new Roster(Map.of(
-                new Account("unix", "alice"), person("alice"),
-                new Account("unix", "bob"), person("bob"),
-                new Account("unix", "carol"), person("carol")));
+    private boolean printIncident(Notice.Incident.Stage stage) throws InterruptedException {
+        return new IncidentReader(chat("carol").options(), streams.out()).print(stage, RehearsalStage.LONGEST_WAIT);
     }
 
-    private static Person person(String name) {
-        return new Person(name, Set.of("etcd-oncall"));
+    private void printLink(RehearsalStage stage) {
+        stage.link()
+                .ifPresent(link -> streams.print(List.of(
+                        "",
+                        "The web page. This link signs you in once, within " + Entrance.VALID.toMinutes() + " minutes:",
+                        "  " + link)));
+    }
+
+    private ChatCommand chat(String person, String... options) {
+        var words = Stream.concat(Stream.of("chat", "--socket=" + socket, "--as=" + person), Stream.of(options));
+        return new ChatCommand(Arguments.parse(words.toArray(String[]::new)), streams);
     }
 }

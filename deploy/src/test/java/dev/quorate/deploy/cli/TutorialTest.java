@@ -2,18 +2,20 @@ package dev.quorate.deploy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.deploy.page.Visitor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardWatchEventKinds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +26,8 @@ final class TutorialTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```console\n(.*?)```");
     private static final Pattern EXCHANGE =
             Pattern.compile("(?ms)^(alice|bob)> ([^\n]*)\n(.*?)(?=^(?:alice|bob)> |\\z)");
+    private static final Pattern OPENING =
+            Pattern.compile("(?s)```console\\n\\$ quorate rehearse[^\\n]*\\n(.*?)(?=\\n(?:alice|bob)> |```)");
     private static final Pattern PLAN = Pattern.compile("approve ([0-9a-f]{8})");
     private static final String EXAMPLE = "7f3a91c2";
 
@@ -37,9 +41,18 @@ final class TutorialTest {
                 .results()
                 .flatMap(block -> EXCHANGE.matcher(block.group(1)).results())
                 .toList();
-        var bot = Thread.ofVirtual().start(() -> quorate("rehearse", "--socket=" + socket()));
+        var printed = new ByteArrayOutputStream();
+        var bot = Thread.ofVirtual().start(() -> run(printed, "rehearse", "--socket=" + socket()));
         try {
-            awaitBot();
+            Waiting.until(
+                    "the link",
+                    Duration.ofSeconds(60),
+                    () -> printed.toString(StandardCharsets.UTF_8).contains("ticket="));
+            OPENING.matcher(Files.readString(Path.of("..", page)))
+                    .results()
+                    .forEach(shown -> assertThat(
+                                    printed.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " "))
+                            .containsSubsequence(pieces(shown.group(1))));
             var plan = EXAMPLE;
             for (var exchange : exchanges) {
                 var said = say(exchange.group(1), exchange.group(2).replace(EXAMPLE, plan));
@@ -53,9 +66,42 @@ final class TutorialTest {
                         .containsSubsequence(pieces(exchange.group(3).replace(EXAMPLE, plan)));
             }
             assertThat(exchanges).hasSize(commands);
+            var link = printed.toString(StandardCharsets.UTF_8).replaceFirst("(?s).*(http://\\S+ticket=\\w+).*", "$1");
+            var browser = new Visitor(link);
+            browser.signIn(link);
+            assertThat(browser.get("/clusters/rehearsal").body()).contains("Signed in as alice", "10.0.1.2");
         } finally {
             bot.interrupt();
             assertThat(bot.join(Duration.ofSeconds(30))).isTrue();
+        }
+    }
+
+    @Test
+    void the_tour_begins_with_the_watch_and_ends_with_it() throws IOException {
+        var printed = new ByteArrayOutputStream();
+        var code = run(printed, "rehearse");
+        var text = printed.toString(StandardCharsets.UTF_8);
+        assertThat(text)
+                .containsSubsequence(
+                        "rehearsal is degraded",
+                        "its data is gone",
+                        "replace member 10.0.1.2",
+                        "Calling alice, bob, carol.",
+                        "http://127.0.0.1:",
+                        "/login?ticket=",
+                        "alice> replace",
+                        "/runs/",
+                        "bob> approve",
+                        "done: replace",
+                        "Over. rehearsal is healthy",
+                        "quorate record export",
+                        "next: ");
+        assertThat(code).isZero();
+        var kept = Path.of(text.replaceFirst("(?s).* --config (\\S+)/quorate.yaml.*", "$1"));
+        try (var files = Files.walk(kept)) {
+            for (var file : files.toList().reversed()) {
+                Files.delete(file);
+            }
         }
     }
 
@@ -64,17 +110,6 @@ final class TutorialTest {
                 .map(piece -> piece.strip().replaceAll("\\s+", " "))
                 .filter(piece -> !piece.isEmpty())
                 .toList();
-    }
-
-    private void awaitBot() throws IOException, InterruptedException {
-        try (var changes = folder.getFileSystem().newWatchService()) {
-            folder.register(changes, StandardWatchEventKinds.ENTRY_CREATE);
-            while (!Files.exists(socket())) {
-                var change = changes.take();
-                change.pollEvents();
-                change.reset();
-            }
-        }
     }
 
     /// Whoever asks for a plan does not wait for its vote.
@@ -93,8 +128,12 @@ final class TutorialTest {
 
     private static String quorate(String... arguments) {
         var printed = new ByteArrayOutputStream();
-        var stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        var _ = new Cli(stream, stream).run(arguments);
+        run(printed, arguments);
         return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    private static int run(ByteArrayOutputStream printed, String... arguments) {
+        var stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        return new Cli(stream, stream).run(arguments);
     }
 }

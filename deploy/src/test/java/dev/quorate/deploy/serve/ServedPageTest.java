@@ -100,7 +100,9 @@ final class ServedPageTest {
                 ConfigurationFile.read(file),
                 _ -> new Access.Ports(cluster, cluster, List.of()),
                 clock,
-                web, new Reloads(clock), () -> ready.set(true));
+                web,
+                new Reloads(clock),
+                () -> ready.set(true));
         loops.add(loop);
         Thread.ofVirtual().start(() -> {
             try {

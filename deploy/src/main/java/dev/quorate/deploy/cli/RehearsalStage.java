@@ -1,0 +1,135 @@
+package dev.quorate.deploy.cli;
+
+import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.console.ConsoleChat;
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.layout.PageAddress;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.People;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.redaction.Redaction;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.deploy.record.PageTexts;
+import dev.quorate.http.HttpListener;
+import dev.quorate.http.OwnNames;
+import dev.quorate.http.Routes;
+import dev.quorate.http.page.Sessions;
+import dev.quorate.http.page.Site;
+import dev.quorate.runbooks.Runbooks;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The bot of `quorate rehearse`: the real engine, watch, console and page, on a cluster in memory.
+final class RehearsalStage implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RehearsalStage.class);
+    private static final ClusterName NAME = new ClusterName("rehearsal");
+    private static final String ROOM = "console:ops";
+    private static final String GROUP = "etcd-oncall";
+
+    /// Faster than the real watch, so that nobody waits for the story to begin.
+    private static final Duration EVERY = Duration.ofSeconds(1);
+
+    static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+
+    private final Clock clock;
+    private final SimulatedCluster cluster;
+    private final Engine engine;
+    private final ConsoleChat console;
+    private final AtomicReference<Routes> routes = new AtomicReference<>(Routes.NONE);
+    private final Optional<HttpListener> listener;
+    private final Optional<Site> site;
+
+    RehearsalStage(Path socket, Store store, Clock clock) {
+        this.clock = clock;
+        cluster = new SimulatedCluster(NAME, 3, clock);
+        var inventory = cluster.inventory(List.of(ROOM));
+        var people = new Roster(Stream.of("alice", "bob", "carol")
+                .collect(Collectors.toMap(RehearsalStage::account, name -> new Person(name, Set.of(GROUP)))));
+        engine = new Engine(
+                new Parts(
+                        List.of(new Watched(inventory, cluster, cluster)),
+                        Runbooks.all(),
+                        Policy.standard(),
+                        people,
+                        store,
+                        clock),
+                new WatchSettings(Map.of(NAME, Set.of(GROUP)), true, EVERY));
+        listener = listenOnLoopback();
+        var address = listener.map(open -> new PageAddress("http://127.0.0.1:" + open.port()));
+        site = address.map(at -> new Site(
+                new Site.Settings(at, people, List.of(inventory), Optional.empty()),
+                new Site.Sources(engine.watch(), store.journal(), new PageTexts(), new Redaction(), clock),
+                new Sessions(clock)));
+        console = new ConsoleChat(
+                new ConsoleChat.Settings(
+                        socket, List.of(ROOM), ConsoleChat.AllowAs.OWNER, UnaryOperator.identity(), address),
+                engine::complete,
+                clock);
+    }
+
+    /// Lets a member die before the eyes of the watch. The console opens once the room has been told.
+    void begin() throws CannotListen, InterruptedException {
+        site.map(Site::routes).ifPresent(routes::set);
+        site.map(Site::entrance).ifPresent(engine::connect);
+        engine.connect(List.of(console));
+        engine.recover();
+        engine.watch().lookOnce();
+        cluster.wipe(2);
+        engine.watch().start();
+        var deadline = clock.elapsed().plus(LONGEST_WAIT);
+        while (engine.watch().remarks(NAME).isEmpty() && clock.elapsed().compareTo(deadline) < 0) {
+            clock.pause(EVERY.dividedBy(20));
+        }
+        console.listen(engine);
+    }
+
+    /// A new link that signs alice in. Empty if there is no page.
+    Optional<String> link() {
+        return site.map(page -> page.entrance().link(account("alice"), ROOM));
+    }
+
+    /// A sandbox may forbid ports, and the story can do without the page.
+    private Optional<HttpListener> listenOnLoopback() {
+        try {
+            return Optional.of(HttpListener.open(
+                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
+                    () -> new OwnNames(List.of()),
+                    routes::get));
+        } catch (IOException e) {
+            LOG.warn("the rehearsal has no web page, because it cannot listen on loopback: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static People.Account account(String person) {
+        return new People.Account("unix", person);
+    }
+
+    @Override
+    public void close() {
+        listener.ifPresent(HttpListener::close);
+        console.close();
+        engine.close();
+    }
+}
