@@ -20,6 +20,7 @@
     <module>host-ssh</module>
     <module>etcd-grpc</module>
     <module>journal-sql</module>
+    <module>backup</module>
     <module>chat-discord</module>
     <module>chat-slack</module>
     <module>chat-console</module>

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /// Each library that we name is a decision with a line of its own in docs/development/decisions/0002-dependencies.md.
 final class DependenciesTest {
-    private static final int MOST_IN_PRODUCT = 30;
+    private static final int MOST_IN_PRODUCT = 35;
 
     /// A row of the table: `| artifact | version | ...`.
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\| ([^ |]+) \\|");

@@ -42,6 +42,7 @@ final class DoorsTest {
             "rehearsal",
             "observe",
             "watch",
+            "backup",
             "engine");
 
     private static final String CORE = "dev.quorate.core.";

@@ -1,5 +1,6 @@
 package dev.quorate.etcd;
 
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -125,18 +126,28 @@ final class PartialSnapshot extends OutputStream {
 
     /// Makes the file a snapshot if its checksum matches. Writes the note to disk first and renames the file last.
     Optional<Snapshot> keep(SnapshotDirectory.Origin origin) throws IOException, InterruptedException {
-        awaitSync();
-        rethrowFailure();
-        var sum = checksum.whole();
+        var sum = sum();
         if (sum.isEmpty()) {
             return Optional.empty();
         }
+        var snapshot = new Snapshot(origin.at(), whole.toString(), file.size(), sum.get(), origin.revision())
+                .with(Provenance.OF_A_PLAN.from(origin.cluster()));
+        keep(snapshot, Optional.of(origin.endpoint().toString()));
+        return Optional.of(snapshot);
+    }
+
+    /// Returns the SHA-256 of all that was written. Empty unless that ends with the checksum of its content.
+    Optional<String> sum() throws IOException, InterruptedException {
+        awaitSync();
+        rethrowFailure();
+        return checksum.whole();
+    }
+
+    void keep(Snapshot snapshot, Optional<String> endpoint) throws IOException {
         file.force(true);
-        var snapshot = new Snapshot(origin.at(), whole.toString(), file.size(), sum.get(), origin.revision());
-        SnapshotMetadata.write(snapshot, origin);
+        SnapshotMetadata.write(snapshot, endpoint);
         Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
         sync(whole.resolveSibling("."));
-        return Optional.of(snapshot);
     }
 
     @Override
@@ -148,7 +159,7 @@ final class PartialSnapshot extends OutputStream {
         }
     }
 
-    private static void sync(Path directory) throws IOException {
+    static void sync(Path directory) throws IOException {
         try (var opened = FileChannel.open(directory, StandardOpenOption.READ)) {
             opened.force(true);
         }

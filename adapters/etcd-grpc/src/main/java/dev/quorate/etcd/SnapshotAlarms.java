@@ -1,15 +1,17 @@
 package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.database.Bytes;
 import dev.quorate.core.database.EtcdDatabase;
+import dev.quorate.core.database.FileBytes;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,28 +21,24 @@ final class SnapshotAlarms {
 
     private final Map<String, List<Alarm>> byChecksum = new ConcurrentHashMap<>();
 
-    Snapshot added(Snapshot snapshot) {
-        return snapshot.with(byChecksum.computeIfAbsent(snapshot.sha256(), _ -> read(snapshot)));
+    /// Forgets all other snapshots, because a schedule brings new ones without end.
+    List<Snapshot> added(List<Snapshot> snapshots) {
+        byChecksum.keySet().retainAll(snapshots.stream().map(Snapshot::sha256).collect(Collectors.toSet()));
+        return snapshots.stream()
+                .map(snapshot -> snapshot.with(byChecksum.computeIfAbsent(
+                        snapshot.sha256(),
+                        _ -> end(Path.of(snapshot.path()))
+                                .map(DatabaseEnd::alarms)
+                                .orElse(List.of()))))
+                .toList();
     }
 
-    private static List<Alarm> read(Snapshot snapshot) {
-        try (var file = new RandomAccessFile(snapshot.path(), "r")) {
-            return EtcdDatabase.end(new Local(file, file.length())) instanceof EtcdDatabase.Found(var end)
-                    ? end.alarms()
-                    : List.of();
+    static Optional<DatabaseEnd> end(Path snapshot) {
+        try (var file = new FileBytes(snapshot)) {
+            return EtcdDatabase.end(file) instanceof EtcdDatabase.Found(var end) ? Optional.of(end) : Optional.empty();
         } catch (IOException e) {
-            LOG.warn("the alarms in {} cannot be read", snapshot.path(), e);
-            return List.of();
-        }
-    }
-
-    private record Local(RandomAccessFile file, long size) implements Bytes {
-        @Override
-        public ByteBuffer read(long offset, int length) throws IOException {
-            var bytes = new byte[length];
-            file.seek(offset);
-            file.readFully(bytes);
-            return ByteBuffer.wrap(bytes);
+            LOG.warn("the database in {} cannot be read", snapshot, e);
+            return Optional.empty();
         }
     }
 }

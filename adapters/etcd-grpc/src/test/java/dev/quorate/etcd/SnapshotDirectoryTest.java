@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Disk;
@@ -52,11 +53,12 @@ final class SnapshotDirectoryTest {
         assertThat(snapshotDirectory.snapshots()).contains(kept);
         assertThat(kept)
                 .isEqualTo(new Snapshot(
-                        NOON,
-                        directory.resolve("kept.db").toString(),
-                        1024 + 32,
-                        HexFormat.of().formatHex(sha256(snapshot())),
-                        42));
+                                NOON,
+                                directory.resolve("kept.db").toString(),
+                                1024 + 32,
+                                HexFormat.of().formatHex(sha256(snapshot())),
+                                42)
+                        .with(Provenance.OF_A_PLAN.from(new ClusterId(7))));
     }
 
     @Test

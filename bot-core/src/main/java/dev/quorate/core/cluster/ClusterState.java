@@ -59,9 +59,9 @@ public record ClusterState(
         aside = List.copyOf(aside);
     }
 
-    /// The newest verified snapshot.
+    /// The newest verified snapshot in which no drill has found damage.
     public Optional<Snapshot> snapshot() {
-        return snapshots.stream().findFirst();
+        return snapshots.stream().filter(one -> !one.is(Proof.Kind.DAMAGED)).findFirst();
     }
 
     /// Returns the health derived from the views, or why none can be derived.

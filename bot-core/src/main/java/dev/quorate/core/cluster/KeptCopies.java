@@ -29,7 +29,7 @@ public record KeptCopies(ClusterState seen) {
     /// The snapshots that go beyond this revision, the furthest first.
     public List<Snapshot> snapshotsBeyond(long revision) {
         return seen.snapshots().stream()
-                .filter(snapshot -> snapshot.revision() > revision)
+                .filter(snapshot -> snapshot.revision() > revision && !snapshot.is(Proof.Kind.DAMAGED))
                 .sorted(Comparator.comparingLong(Snapshot::revision).reversed())
                 .limit(MOST_SNAPSHOTS)
                 .toList();

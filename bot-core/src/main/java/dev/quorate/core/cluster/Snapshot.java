@@ -1,5 +1,6 @@
 package dev.quorate.core.cluster;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,19 @@ public record Snapshot(
 
     public String fileName() {
         return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    /// Returns `5 min`, `7 h` or `3 days`.
+    public String age(Instant now) {
+        return since(at, now);
+    }
+
+    public static String since(Instant then, Instant now) {
+        var age = Duration.between(then, now);
+        if (age.toHours() < 2) {
+            return Math.max(0, age.toMinutes()) + " min";
+        }
+        return age.toDays() < 2 ? age.toHours() + " h" : age.toDays() + " days";
     }
 
     /// Empty until a drill has tested it.

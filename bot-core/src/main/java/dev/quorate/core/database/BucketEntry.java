@@ -36,6 +36,15 @@ public final class BucketEntry {
         return Page.ELEMENT + key.length + length;
     }
 
+    /// Where the value begins in the file.
+    long offset() {
+        return start;
+    }
+
+    long end() {
+        return start + length;
+    }
+
     /// Returns the page stored inline in a small bucket's value, after the bucket's header.
     Page inline(int offset) throws IOException {
         return Page.at(window, start + offset);

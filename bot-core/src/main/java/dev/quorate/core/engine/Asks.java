@@ -3,6 +3,7 @@ package dev.quorate.core.engine;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
+import dev.quorate.core.backup.SnapshotSupply;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
@@ -12,6 +13,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.notice.ProvenRestore;
 import dev.quorate.core.observe.AsideCopies;
 import dev.quorate.core.observe.DatabaseLook;
 import dev.quorate.core.observe.Hashes;
@@ -45,6 +47,7 @@ final class Asks {
     private final Ledger ledger;
     private final Notifier notifier;
     private final EndpointChooser endpointChooser;
+    private final NamedSnapshots snapshots;
 
     Asks(Parts parts, Rooms rooms, Doubles doubles, Ledger ledger, Notifier notifier, EndpointChooser endpointChooser) {
         this.parts = parts;
@@ -53,6 +56,11 @@ final class Asks {
         this.ledger = ledger;
         this.notifier = notifier;
         this.endpointChooser = endpointChooser;
+        snapshots = new NamedSnapshots(notifier);
+    }
+
+    NamedSnapshots snapshots() {
+        return snapshots;
     }
 
     void ask(Incoming incoming, ParsedCommand.Wanted wanted) throws InterruptedException {
@@ -74,9 +82,14 @@ final class Asks {
             tell(incoming, taken.get());
             return;
         }
+        var supplied = snapshots.obtain(incoming, wanted, queue.name(), person.isPresent());
+        if (supplied instanceof SnapshotSupply.Failed(var refusal)) {
+            tell(incoming, refusal);
+            return;
+        }
         var seen = look(queue, wanted);
         var denials = new EarlierDenials(ledger, parts.clock());
-        switch (plan(wanted, person.map(Person::name).orElse("nobody"), queue, seen)) {
+        switch (supplied.on(plan(wanted, person.map(Person::name).orElse("nobody"), queue, seen))) {
             case Refusal refusal -> explain(incoming, refusal, seen, person.isPresent());
             case Plan plan when wanted.preview() -> preview(incoming, denials.on(plan, incoming.text()));
             case Plan plan -> propose(incoming, denials.on(plan, incoming.text()), queue);
@@ -167,7 +180,8 @@ final class Asks {
         var tried = planned instanceof Plan plan
                 ? new Trials(queue.cluster().etcd(), queue.cluster().hosts())
                         .of(plan, 1, seen)
-                        .decide(new PlanCauses(runbook, hashed, Findings.in(hashed)).on(plan))
+                        .decide(new ProvenRestore(seen)
+                                .on(new PlanCauses(runbook, hashed, Findings.in(hashed)).on(plan)))
                 : planned;
         return tried instanceof Plan plan && !wanted.preview()
                 ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)

@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.backup.Keeper;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Url;
@@ -57,6 +58,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
     private final Ledger ledger;
     private final Rooms rooms;
     private final Votes votes;
+    private final Asks asks;
     private final People people;
     private final Dispatch dispatch;
     private final Throttle throttle;
@@ -95,7 +97,7 @@ public final class Engine implements MessageHandler, AutoCloseable {
         var doubles = new Doubles(rooms, ledger, clock);
         votes = new Votes(rooms, doubles, ledger, notifier, parts.people(), approverCheck, expiry, clock);
         people = parts.people();
-        var asks = new Asks(parts, rooms, doubles, ledger, notifier, endpointChooser);
+        asks = new Asks(parts, rooms, doubles, ledger, notifier, endpointChooser);
         var furthest = new FurthestSeen(parts.store().sightings(), ledger.lineages());
         UnaryOperator<ClusterState> remembering = seen -> OpenRuns.in(
                 furthest.in(
@@ -272,6 +274,16 @@ public final class Engine implements MessageHandler, AutoCloseable {
                                 .map(run -> Card.of(run, via(run)))
                                 .toList()));
         return clusters;
+    }
+
+    /// Lets restores get their snapshots from the keeper. Returns a round of its schedule.
+    public Runnable keepSnapshots(Keeper keeper) {
+        asks.snapshots().from(keeper);
+        return keeper.rounds(
+                ledger::open,
+                (cluster, text) -> rooms.queue(cluster).stream()
+                        .flatMap(queue -> queue.cluster().inventory().rooms().stream())
+                        .forEach(room -> notifier.tell(new Place(room, "announcement"), new Notice.Answered(text))));
     }
 
     /// Posts the text to every configured room.

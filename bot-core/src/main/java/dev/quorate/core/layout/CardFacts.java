@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The rows at the top of a card, from which people decide.
 record CardFacts(Card card) {
@@ -95,9 +96,15 @@ record CardFacts(Card card) {
         loss("will be").ifPresent(rows::add);
         rows.add(why(remark(Plan.CAUSE)));
         rows.addAll(risk());
-        remark(READY).ifPresent(ready -> rows.add(new Row("Ready", Line.prose(ready))));
+        ready().ifPresent(ready -> rows.add(new Row("Ready", Line.prose(ready))));
         rows.addAll(votes());
         return rows;
+    }
+
+    private Optional<String> ready() {
+        return Stream.of(remark(READY), remark(Plan.PROVEN).map(when -> Plan.PROVEN + when))
+                .flatMap(Optional::stream)
+                .reduce((tried, proven) -> tried + " " + proven);
     }
 
     private List<Row> risk() {

@@ -30,7 +30,9 @@ final class Canonical {
         plan.fingerprint().facts().forEach((key, value) -> line("fact " + key, value));
         plan.start().seats().forEach(this::seat);
         plan.focus().forEach(focus -> line("focus", focus));
-        plan.remarks().forEach(remark -> line("remark", remark));
+        plan.remarks().stream()
+                .filter(remark -> !remark.startsWith(Plan.PROVEN))
+                .forEach(remark -> line("remark", remark));
         plan.steps().forEach(this::step);
         return this;
     }

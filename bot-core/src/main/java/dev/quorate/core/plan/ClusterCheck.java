@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.VersionEffect;
@@ -48,8 +49,11 @@ public sealed interface ClusterCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return seen.snapshot()
-                    .filter(snapshot -> !snapshot.at().isBefore(since))
+            // A scheduled one does not stand in for the plan's own, because retention deletes it.
+            return seen.snapshots().stream()
+                    .filter(snapshot -> !snapshot.at().isBefore(since)
+                            && snapshot.provenance().maker() == Provenance.Maker.PLAN)
+                    .findFirst()
                     .map(snapshot -> Verdict.holds("snapshot of " + snapshot.bytes() + " bytes at revision "
                             + snapshot.revision() + ", in "
                             + snapshot.path()))

@@ -42,6 +42,9 @@ public record Plan(
     /// A remark that begins like this is repeated when the run is done.
     public static final String AFTERWARDS = "Afterwards: ";
 
+    /// A remark that begins like this is shown and not hashed: it tells of the bot's snapshots, and not of what runs.
+    public static final String PROVEN = "Last proven restore: ";
+
     public Plan {
         remarks = List.copyOf(remarks);
         focus = List.copyOf(focus);

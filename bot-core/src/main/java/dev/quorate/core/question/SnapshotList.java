@@ -9,11 +9,11 @@ import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Target;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// `snapshots`: those that the bot has saved, with the names that `restore cluster from` takes.
 record SnapshotList() implements Question {
@@ -26,7 +26,7 @@ record SnapshotList() implements Question {
 
     @Override
     public String summary() {
-        return "the snapshots that I have saved: name, age, size, revision";
+        return "the snapshots that I have: name, age, size, revision, proof and places";
     }
 
     @Override
@@ -41,15 +41,26 @@ record SnapshotList() implements Question {
         rows.add(Row.headline(
                 all.isEmpty()
                         ? "I have no snapshot of " + seen.name() + "."
-                        : "My newest snapshot of " + seen.name() + " is " + age(all.getFirst(), seen) + " old."));
-        for (var snapshot : all.stream().limit(MOST).toList()) {
-            rows.add(Row.text("`" + snapshot.fileName() + "`: " + age(snapshot, seen) + " old, "
-                    + DatabaseSize.of(snapshot.bytes()) + ", revision " + snapshot.revision()));
+                        : "My newest snapshot of " + seen.name() + " is "
+                                + all.getFirst().age(seen.at()) + " old."));
+        // Those that retention spares are the ones that somebody looks for.
+        var restored = Snapshot.lastRestored(all);
+        var shown = Stream.concat(
+                        all.stream().limit(MOST),
+                        all.stream()
+                                .skip(MOST)
+                                .filter(one -> one.provenance().held().isPresent() || restored.equals(Optional.of(one)))
+                                .limit(MOST))
+                .toList();
+        for (var snapshot : shown) {
+            rows.add(Row.text("`" + snapshot.fileName() + "`: " + snapshot.age(seen.at()) + " old, "
+                    + DatabaseSize.of(snapshot.bytes()) + ", revision " + snapshot.revision() + ". "
+                    + proof(snapshot, seen) + " " + places(snapshot)));
         }
-        if (all.size() > MOST) {
-            rows.add(Row.text("Older ones not shown: " + (all.size() - MOST) + "."));
+        if (all.size() > shown.size()) {
+            rows.add(Row.text("Older ones not shown: " + (all.size() - shown.size()) + "."));
         }
-        rows.add(Row.text("I do not see backups that other tools make."));
+        rows.add(Row.text("I see another tool's backup only after `restore cluster from` has named it."));
         if (!(seen.health() instanceof ClusterHealth.Clear)) {
             rows.addAll(List.of(
                     Row.text("A restore loses every write since its snapshot. First see whether a milder cure fits:"),
@@ -60,11 +71,22 @@ record SnapshotList() implements Question {
         return Report.of(rows).offering(List.of("save snapshot"));
     }
 
-    private static String age(Snapshot snapshot, ClusterState seen) {
-        var age = Duration.between(snapshot.at(), seen.at());
-        if (age.toHours() < 2) {
-            return Math.max(0, age.toMinutes()) + " min";
-        }
-        return age.toDays() < 2 ? age.toHours() + " h" : age.toDays() + " days";
+    private static String proof(Snapshot snapshot, ClusterState seen) {
+        return snapshot.proof()
+                .map(proof -> switch (proof.kind()) {
+                            case RESTORED -> "Restored ";
+                            case READ -> "Only read ";
+                            case DAMAGED -> "Found damaged ";
+                        }
+                        + Snapshot.since(proof.at(), seen.at()) + " ago: " + proof.detail() + ".")
+                .orElse("Not drilled.");
+    }
+
+    private static String places(Snapshot snapshot) {
+        return snapshot.copy().map(place -> "On my disk and in " + place + ".").orElse("Only on my disk.")
+                + snapshot.provenance()
+                        .held()
+                        .map(why -> " I keep it, because afterwards " + why + ".")
+                        .orElse("");
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.Configuration;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +73,11 @@ public final class Checkup {
                                         all -> all.lineage(connected.inventory().name()))
                                 .orElse(Lineage.UNKNOWN);
                         var found = awaited(begin(executor, connected, lineage));
+                        found.addAll(awaited(
+                                List.of(new Part(
+                                        "snapshots of " + connected.inventory().name(),
+                                        executor.submit(() -> snapshots(connected)))),
+                                DRILL));
                         if (drills.isPresent()) {
                             var name = "drill of " + connected.inventory().name();
                             found.addAll(awaited(
@@ -119,6 +125,20 @@ public final class Checkup {
         return new EndpointFindings(
                         connected.inventory().name(), connected.inventory().id(), lineage)
                 .of(views);
+    }
+
+    private List<CheckLine> snapshots(ConnectedCluster connected) throws InterruptedException {
+        var settings = configuration.clusters().stream()
+                .filter(cluster ->
+                        cluster.inventory().name().equals(connected.inventory().name()))
+                .findFirst();
+        return settings.isEmpty()
+                ? List.of()
+                : new BackupFindings(
+                                new BackupWiring(configuration.store().folder(), settings.get(), clock),
+                                connected,
+                                deadline)
+                        .findings();
     }
 
     private List<CheckLine> host(ConnectedCluster connected, Address host) {

@@ -16,7 +16,19 @@ import java.util.stream.Stream;
 /// - `auth`: present if etcd's own authentication is on
 /// - `ssh`: for every host without its own entry in `hosts`; empty if only etcd's API is used
 public record ClusterSettings(
-        Inventory inventory, Optional<Tls> tls, Optional<Login> auth, Optional<Ssh> ssh, Map<Address, Ssh> hosts) {
+        Inventory inventory,
+        Optional<Tls> tls,
+        Optional<Login> auth,
+        Optional<Ssh> ssh,
+        Map<Address, Ssh> hosts,
+        Optional<SnapshotSettings> snapshots) {
+
+    /// Without scheduled snapshots.
+    public ClusterSettings(
+            Inventory inventory, Optional<Tls> tls, Optional<Login> auth, Optional<Ssh> ssh, Map<Address, Ssh> hosts) {
+        this(inventory, tls, auth, ssh, hosts, Optional.empty());
+    }
+
     public ClusterSettings {
         hosts = Map.copyOf(hosts);
     }

@@ -29,8 +29,18 @@ import java.util.function.Supplier;
 /// Reads `clusters`. An endpoint may belong to only one cluster. Only a look can tell that two names mean one
 /// etcd; `quorate check` takes it.
 final class ClustersSection {
-    private static final List<String> KEYS =
-            List.of("endpoints", "tls", "auth", "ssh", "hosts", "rooms", "cluster-id", "managed-by", "policy", "watch");
+    private static final List<String> KEYS = List.of(
+            "endpoints",
+            "tls",
+            "auth",
+            "ssh",
+            "hosts",
+            "rooms",
+            "cluster-id",
+            "managed-by",
+            "policy",
+            "watch",
+            "snapshots");
     private static final String ENDPOINTS = "[\"http://10.0.1.1:2379\"]";
     private static final String SSH = "{user: core, key: id_ed25519, known-hosts: known_hosts}";
 
@@ -94,6 +104,7 @@ final class ClustersSection {
         var manager = mistakes.read(() -> section.find("managed-by")
                 .map(ClustersSection::manager)
                 .orElseGet(() -> tls.get().filter(_ -> ssh.get().isEmpty()).flatMap(ClustersSection::signer)));
+        var snapshots = mistakes.read(() -> section.find("snapshots").map(SnapshotsSection::read));
         mistakes.refuse();
         var inventory = new Inventory(
                 new ClusterName(name),
@@ -102,7 +113,7 @@ final class ClustersSection {
                 rooms.get(),
                 id.get(),
                 manager.get());
-        return new ClusterSettings(inventory, tls.get(), auth.get(), ssh.get(), hosts.get());
+        return new ClusterSettings(inventory, tls.get(), auth.get(), ssh.get(), hosts.get(), snapshots.get());
     }
 
     private List<Url> endpoints(String cluster, YamlField field) {

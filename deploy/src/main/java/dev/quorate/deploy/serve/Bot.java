@@ -64,6 +64,7 @@ final class Bot {
     private final Optional<Site> site;
     private final Reloads reloads;
     private final Takeover takeover;
+    private final SnapshotThread snapshots;
     private volatile boolean closed;
     private final List<ConsoleChat> consoles;
     private final List<Connection> services;
@@ -78,11 +79,12 @@ final class Bot {
         open(store.journal());
         takeover = open(new Takeover(store.journal(), LostEvents.bookmark(configuration.store()), reloads));
         var kept = store.store();
+        var clusters = configuration.clusters().stream()
+                .map(cluster -> watched(access, cluster))
+                .toList();
         engine = open(new Engine(
                 new Parts(
-                        configuration.clusters().stream()
-                                .map(cluster -> watched(access, cluster))
-                                .toList(),
+                        clusters,
                         Runbooks.all(),
                         configuration.policy(),
                         configuration.people(),
@@ -92,6 +94,7 @@ final class Bot {
                 configuration.watch()));
         site = configuration.page().map(this::site);
         site.map(Site::entrance).ifPresent(engine::connect);
+        snapshots = new SnapshotThread(configuration, clusters, engine, this::mayAct, clock);
         consoles = configuration.chats().console().stream()
                 .map(console -> open(new ConsoleWiring(configuration, clock).chat(console, engine::complete)))
                 .toList();
@@ -173,6 +176,7 @@ final class Bot {
         engine.watch().start();
         open(web.pulse().leading(leader(heartbeat)));
         open(new WarmUp(store.folder(), engine)).start();
+        open(snapshots).start();
     }
 
     private Leader leader(Heartbeat heartbeat) {

@@ -32,6 +32,7 @@ final class OwnSecrets {
 
     private static List<SecretFile> of(ClusterSettings cluster) {
         var files = new ArrayList<SecretFile>();
+        cluster.snapshots().ifPresent(snapshots -> files.addAll(snapshots.secrets()));
         cluster.auth().ifPresent(login -> files.add(login.password()));
         cluster.tls().flatMap(ClusterSettings.Tls::client).ifPresent(identity -> files.add(identity.key()));
         for (var keys : cluster.sshKeys()) {

@@ -3,6 +3,7 @@ package dev.quorate.deploy.wiring;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Tunnel;
 import dev.quorate.core.redaction.Redaction;
+import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.ClusterSettings.Login;
 import dev.quorate.deploy.config.ClusterSettings.Ssh;
@@ -55,7 +56,7 @@ public record Wiring(Path folder, Clock clock, Redaction redaction, EventLoops l
         var access = new EtcdAccess(
                 cluster.tls().map(Wiring::tls),
                 cluster.auth().map(this::login),
-                folder.resolve("snapshots").resolve(cluster.inventory().name().value()),
+                BackupWiring.folderOf(folder, cluster),
                 loops,
                 tunnel(cluster));
         return new EtcdByGeneration(access, clock);

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Makes a new cluster on the old hosts from a snapshot that Quorate has saved, for when no data directory
+/// Makes a new cluster on the old hosts from a snapshot, for when no data directory
 /// is usable. What was written after the snapshot is lost, and so is all v2 data.
 public final class RestoreCluster implements Runbook {
     @Override
@@ -141,14 +142,16 @@ public final class RestoreCluster implements Runbook {
 
     private static Planned unknown(ClusterState seen, String word, Refusals refusals) {
         var known = seen.snapshots().stream()
+                .filter(one -> !one.is(Proof.Kind.DAMAGED))
                 .limit(5)
                 .map(one -> one.fileName() + " (revision " + one.revision() + ", " + one.at() + ")")
                 .toList();
         return refusals.no(
                 "I have no verified snapshot `" + word + "` of this cluster.",
                 known.isEmpty()
-                        ? "I have none at all. If you keep a snapshot elsewhere, restore it by hand with `etcdutl"
-                                + " snapshot restore`. But first ask `diagnose`: a member may still have its data."
+                        ? "I have none at all. If `etcdctl` made one, copy it to `snapshots/" + seen.name()
+                                + "/` in my store's folder, and ask again with its name. But first ask `diagnose`: a"
+                                + " member may still have its data."
                         : "The newest are " + String.join(", ", known)
                                 + ". Ask again with one of these names, or with `latest`.");
     }

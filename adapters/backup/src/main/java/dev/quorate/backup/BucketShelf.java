@@ -1,0 +1,210 @@
+package dev.quorate.backup;
+
+import com.github.davidmoten.aws.lw.client.HttpMethod;
+import dev.quorate.core.port.Brake;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A prefix in an S3-compatible bucket. Files go and come in parts, one at a time, so memory does not grow with them.
+public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
+    /// S3 takes 10,000 parts of at least 5 MiB, so a snapshot may have 78 GiB.
+    static final int PART_BYTES = 8 << 20;
+
+    private static final int MOST_PAGES = 20;
+
+    @Override
+    public String name() {
+        return "s3://" + bucket.name() + "/" + bucket.prefix() + cluster;
+    }
+
+    @Override
+    public Visit visit(Brake brake) throws IOException {
+        return new Keys(new S3Calls(bucket, brake), bucket.prefix() + cluster + "/");
+    }
+
+    private record Keys(S3Calls s3, String prefix) implements Visit {
+
+        @Override
+        public List<String> names() throws IOException {
+            var names = new ArrayList<String>();
+            var query = new HashMap<>(Map.of("list-type", "2", "prefix", prefix, "delimiter", "/"));
+            for (var pages = 0; pages < MOST_PAGES; pages++) {
+                var page = s3.xml(HttpMethod.GET, "", query, new byte[0]);
+                page.childrenWithName("Contents").stream()
+                        .map(object -> S3Calls.text(object, "Key"))
+                        .filter(key -> key.startsWith(prefix))
+                        .forEach(key -> names.add(key.substring(prefix.length())));
+                if (!S3Calls.text(page, "IsTruncated").equals("true")) {
+                    return names;
+                }
+                query.put("continuation-token", S3Calls.text(page, "NextContinuationToken"));
+            }
+            throw new IOException("its list has more than " + MOST_PAGES + " pages");
+        }
+
+        @Override
+        public InputStream read(String name) {
+            return new Ranges(s3, prefix + name);
+        }
+
+        @Override
+        public Upload write(String name) {
+            return new Multipart(s3, prefix + name);
+        }
+
+        @Override
+        public void delete(String name) throws IOException {
+            s3.send(HttpMethod.DELETE, prefix + name, Map.of(), new byte[0]);
+        }
+
+        @Override
+        public void close() {
+            s3.close();
+        }
+    }
+
+    private static final class Ranges extends InputStream {
+        private final S3Calls s3;
+        private final String key;
+        private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
+        private long fetched;
+        private boolean isLast;
+
+        Ranges(S3Calls s3, String key) {
+            this.s3 = s3;
+            this.key = key;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return part().read();
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            return length == 0 ? 0 : part().read(bytes, offset, length);
+        }
+
+        private ByteArrayInputStream part() throws IOException {
+            if (part.available() == 0 && !isLast) {
+                var bytes = s3.range(key, fetched, PART_BYTES);
+                fetched += bytes.length;
+                isLast = bytes.length < PART_BYTES;
+                part = new ByteArrayInputStream(bytes);
+            }
+            return part;
+        }
+    }
+
+    /// The library's own helper for this has no bound on the parts in flight.
+    private static final class Multipart implements Upload {
+        private static final Logger LOG = LoggerFactory.getLogger(BucketShelf.class);
+
+        private final S3Calls s3;
+        private final String key;
+        private final byte[] part = new byte[PART_BYTES];
+        private final StringBuilder sent = new StringBuilder();
+        private int count;
+        private int filled;
+        private Optional<String> upload = Optional.empty();
+
+        Multipart(S3Calls s3, String key) {
+            this.s3 = s3;
+            this.key = key;
+        }
+
+        @Override
+        public void add(byte[] bytes, int offset, int length) throws IOException {
+            for (var done = 0; done < length; ) {
+                if (filled == PART_BYTES) {
+                    send(part);
+                }
+                var taken = Math.min(length - done, PART_BYTES - filled);
+                System.arraycopy(bytes, offset + done, part, filled, taken);
+                filled += taken;
+                done += taken;
+            }
+        }
+
+        private void send(byte[] bytes) throws IOException {
+            if (upload.isEmpty()) {
+                abortEarlier();
+                upload = Optional.of(
+                        S3Calls.text(s3.xml(HttpMethod.POST, key, Map.of("uploads", ""), new byte[0]), "UploadId"));
+            }
+            count++;
+            var tag = s3.send(
+                            HttpMethod.PUT,
+                            key,
+                            Map.of("partNumber", Integer.toString(count), "uploadId", upload.orElseThrow()),
+                            bytes)
+                    .firstHeader("ETag")
+                    .orElseThrow(() -> new IOException("it took a part and gave no ETag"));
+            sent.append("<Part><PartNumber>" + count + "</PartNumber><ETag>"
+                    + tag.replace("&", "&amp;").replace("<", "&lt;") + "</ETag></Part>");
+            filled = 0;
+        }
+
+        /// Parts that a killed bot has left are invisible, and paid for. Not every key may list them.
+        private void abortEarlier() throws Brake.GaveWay {
+            try {
+                var prefix = key.substring(0, key.lastIndexOf('/') + 1);
+                for (var open : s3.xml(HttpMethod.GET, "", Map.of("uploads", "", "prefix", prefix), new byte[0])
+                        .childrenWithName("Upload")) {
+                    var left = S3Calls.text(open, "Key");
+                    if (left.startsWith(prefix) && EncryptedPlace.isCopy(left.substring(prefix.length()))) {
+                        s3.send(
+                                HttpMethod.DELETE,
+                                left,
+                                Map.of("uploadId", S3Calls.text(open, "UploadId")),
+                                new byte[0]);
+                    }
+                }
+            } catch (Brake.GaveWay e) {
+                throw e;
+            } catch (IOException e) {
+                LOG.debug("unfinished uploads were not removed", e);
+            }
+        }
+
+        @Override
+        public void commit() throws IOException {
+            var last = Arrays.copyOf(part, filled);
+            if (upload.isEmpty()) {
+                s3.send(HttpMethod.PUT, key, Map.of(), last);
+                return;
+            }
+            send(last);
+            var list = "<CompleteMultipartUpload xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">" + sent
+                    + "</CompleteMultipartUpload>";
+            var _ = s3.xml(
+                    HttpMethod.POST,
+                    key,
+                    Map.of("uploadId", upload.orElseThrow()),
+                    list.getBytes(StandardCharsets.UTF_8));
+            upload = Optional.empty();
+        }
+
+        /// After giving way this fails too, and the next upload does it.
+        @Override
+        public void close() {
+            try {
+                if (upload.isPresent()) {
+                    s3.send(HttpMethod.DELETE, key, Map.of("uploadId", upload.get()), new byte[0]);
+                }
+            } catch (IOException e) {
+                LOG.debug("the unfinished upload of {} stays for now", key, e);
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package dev.quorate.backup;
+
+import dev.quorate.core.cluster.Version;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Finds etcd's programs on this machine. None is ever fetched from a member, which would hand that host the bot's
+/// keys.
+public record EtcdPrograms(List<Path> folders) {
+    private static final Pattern VERSION = Pattern.compile("(?i)version: (\\d+\\.\\d+\\.\\d+)");
+    private static final Duration WITHIN = Duration.ofSeconds(20);
+    private static final int MOST_SAID = 1024;
+
+    public EtcdPrograms {
+        folders = List.copyOf(folders);
+    }
+
+    /// All of one minor version. `version` is that of `etcd`.
+    public record Kit(Version version, Path etcd, Path etcdctl, Path restorer) {}
+
+    private record Program(Path path, Version version) {}
+
+    /// Returns the programs for snapshots of this minor version.
+    public Optional<Kit> fitting(Version wanted) throws InterruptedException {
+        var etcd = find("etcd", "--version", wanted);
+        var etcdctl = etcd.isEmpty() ? etcd : find("etcdctl", "version", wanted);
+        if (etcdctl.isEmpty()) {
+            return Optional.empty();
+        }
+        // The etcdctl of 3.5 still restores.
+        return find("etcdutl", "version", wanted)
+                .or(() -> etcdctl.filter(_ -> !wanted.isAtLeast(3, 6, 0)))
+                .map(restorer -> new Kit(
+                        etcd.orElseThrow().version(),
+                        etcd.orElseThrow().path(),
+                        etcdctl.get().path(),
+                        restorer.path()));
+    }
+
+    /// Says what `fitting` looks for, as a clause.
+    public static String lacking(Version wanted) {
+        return "I lack " + (wanted.isAtLeast(3, 6, 0) ? "etcd, etcdctl or etcdutl " : "etcd or etcdctl ")
+                + wanted.major() + "." + wanted.minor() + " for a drill";
+    }
+
+    private Optional<Program> find(String name, String question, Version wanted) throws InterruptedException {
+        for (var folder : folders) {
+            var path = folder.resolve(name).toAbsolutePath();
+            var version = Files.isExecutable(path) ? version(path, question) : Optional.<Version>empty();
+            if (version.filter(wanted::sameMinor).isPresent()) {
+                return Optional.of(new Program(path, version.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Version> version(Path program, String question) throws InterruptedException {
+        try {
+            var process = Scratch.bare(List.of(program.toString(), question))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try (var out = process.getInputStream()) {
+                if (!process.waitFor(WITHIN)) {
+                    return Optional.empty();
+                }
+                var said = new String(out.readNBytes(Math.min(MOST_SAID, out.available())), StandardCharsets.UTF_8);
+                return VERSION.matcher(said).results().findFirst().flatMap(found -> Version.parse(found.group(1)));
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.quorate.backup;
+
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Disk;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/// A folder, usually on another disk. `root` is never created: if it is missing, that disk may not be mounted.
+public record FolderShelf(Path root, String cluster) implements Shelf {
+    private static final String PART = ".part";
+    private static final long BETWEEN_LOOKS = 16L << 20;
+
+    @Override
+    public String name() {
+        return folder().toString();
+    }
+
+    private Path folder() {
+        return root.resolve(cluster);
+    }
+
+    /// `check` often runs as root, and a folder that root made would lock the bot out.
+    @Override
+    public Shelf forTrial() {
+        return Files.isDirectory(folder()) ? this : new FolderShelf(root, "");
+    }
+
+    @Override
+    public Visit visit(Brake brake) throws IOException {
+        if (!Files.isDirectory(root)) {
+            throw new IOException("there is no folder " + root + ". Mount or create it");
+        }
+        return new Visit() {
+            @Override
+            public List<String> names() throws IOException {
+                if (Files.notExists(folder())) {
+                    return List.of();
+                }
+                try (var files = Files.list(folder())) {
+                    return files.map(file -> file.getFileName().toString()).toList();
+                }
+            }
+
+            @Override
+            public InputStream read(String name) throws IOException {
+                return Files.newInputStream(folder().resolve(name));
+            }
+
+            @Override
+            public Upload write(String name) throws IOException {
+                if (!Files.isWritable(Files.isDirectory(folder()) ? folder() : root)) {
+                    throw new IOException(
+                            "the user " + System.getProperty("user.name") + " cannot write there. Check the"
+                                    + " owner, and give the service `ReadWritePaths=" + root + "`");
+                }
+                Files.createDirectories(folder());
+                // What a crash left may be of a snapshot that is never copied again.
+                for (var left : names()) {
+                    if (left.endsWith(EncryptedPlace.ENDING + PART) && !name.startsWith(".") && !left.startsWith(".")) {
+                        delete(left);
+                    }
+                }
+                return new Writing(folder().resolve(name));
+            }
+
+            @Override
+            public void delete(String name) throws IOException {
+                Files.deleteIfExists(folder().resolve(name));
+            }
+        };
+    }
+
+    private final class Writing implements Upload {
+        private final Path whole;
+        private final Path part;
+        private final FileChannel file;
+        private long lookAt;
+
+        Writing(Path whole) throws IOException {
+            this.whole = whole;
+            part = whole.resolveSibling(whole.getFileName() + PART);
+            Files.deleteIfExists(part);
+            file = FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        }
+
+        @Override
+        public void add(byte[] bytes, int offset, int length) throws IOException {
+            if (file.position() >= lookAt) {
+                lookAt = file.position() + BETWEEN_LOOKS;
+                needRoom();
+            }
+            var left = ByteBuffer.wrap(bytes, offset, length);
+            while (left.hasRemaining()) {
+                file.write(left);
+            }
+        }
+
+        /// The folder may be on the disk of the bot's record after all. Some network file systems report no size.
+        private void needRoom() throws IOException {
+            var disk = folder().toFile();
+            var room = new Disk.Room(name(), disk.getUsableSpace(), disk.getTotalSpace());
+            if (room.totalBytes() > 0 && room.freeBytes() - BETWEEN_LOOKS < room.neededBytes()) {
+                throw new IOException("only " + room.text() + ", and I leave " + room.needed() + " free");
+            }
+        }
+
+        @Override
+        public void commit() throws IOException {
+            file.force(true);
+            Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
+            try (var parent = FileChannel.open(folder(), StandardOpenOption.READ)) {
+                parent.force(true);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+            Files.deleteIfExists(part);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.quorate.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.database.FileBytes;
+import dev.quorate.core.database.WholeDatabase;
+import dev.quorate.core.port.Brake;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/// A cluster of one member in a scratch folder. It listens on Unix sockets there and on no port: a port on loopback
+/// would serve every secret of the cluster to every user of this machine.
+final class LoneEtcd {
+    private static final String NAME = "drill";
+
+    /// etcd takes `host:port` for the name of a socket file in its working directory.
+    private static final String CLIENT = "unix://client:0";
+
+    private static final String PEER = "unix://peer:0";
+    private static final long SPARE_QUOTA = 1L << 30;
+
+    private final Scratch scratch;
+    private final EtcdPrograms.Kit kit;
+    private final Brake brake;
+    private final ObjectMapper json = new ObjectMapper();
+
+    LoneEtcd(Scratch scratch, EtcdPrograms.Kit kit, Brake brake) {
+        this.scratch = scratch;
+        this.kit = kit;
+        this.brake = brake;
+    }
+
+    /// The restore erases the old members, so nothing in the result knows an address of the real cluster as a peer.
+    Scratch.Running restore(Path snapshot) throws IOException {
+        return scratch.start(
+                kit.restorer(),
+                withIdentity("snapshot", "restore", snapshot.toAbsolutePath().toString()));
+    }
+
+    /// Lets the drill in without a password, which the bot may not have and no program should be handed. Users and
+    /// roles stay as they are, and the hash does not cover the switch.
+    void switchOffLogin() throws IOException {
+        var database = scratch.folder().resolve("data/member/snap/db");
+        try (var bytes = new FileBytes(database);
+                var file = new RandomAccessFile(database.toFile(), "rw")) {
+            var offset = WholeDatabase.loginSwitch(bytes);
+            if (offset.isPresent()) {
+                file.seek(offset.getAsLong());
+                file.write(0);
+            }
+        }
+    }
+
+    Scratch.Running start(long bytes) throws IOException {
+        return scratch.start(
+                kit.etcd(),
+                withIdentity(
+                        "--listen-client-urls=" + CLIENT,
+                        "--advertise-client-urls=" + CLIENT,
+                        "--listen-peer-urls=" + PEER,
+                        "--quota-backend-bytes=" + (bytes + SPARE_QUOTA),
+                        "--logger=zap",
+                        "--log-level=error"));
+    }
+
+    private List<String> withIdentity(String... words) {
+        return Stream.concat(
+                        Stream.of(words),
+                        Stream.of(
+                                "--name=" + NAME,
+                                "--data-dir=data",
+                                "--initial-cluster=" + NAME + "=" + PEER,
+                                "--initial-advertise-peer-urls=" + PEER,
+                                "--initial-cluster-token=" + scratch.folder().getFileName()))
+                .toList();
+    }
+
+    /// Waits until the member serves, and returns its revision. Empty if it ends first.
+    OptionalLong awaitRevision(Scratch.Running member) throws IOException, InterruptedException {
+        while (!member.hasEnded()) {
+            brake.check();
+            var status = ask("5s", "endpoint", "status");
+            if (status.isPresent()) {
+                return OptionalLong.of(
+                        status.get().at("/0/Status/header/revision").asLong());
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    OptionalLong keys() throws IOException, InterruptedException {
+        return ask("1h", "get", "", "--from-key", "--limit=1", "--keys-only").stream()
+                .mapToLong(answer -> answer.path("count").asLong())
+                .findFirst();
+    }
+
+    /// Empty if the revision is compacted. Leases that expire here move the newest revision, but not this hash.
+    Optional<DataHash.Hashed> hash(long revision, long newest) throws IOException, InterruptedException {
+        // If the last compaction was at the newest revision, some releases hash that only if it is not named.
+        var unnamed = revision == newest
+                ? hashKv(0).filter(hash -> hash.at("/header/revision").asLong() == revision)
+                : Optional.<JsonNode>empty();
+        return (unnamed.isPresent() ? unnamed : hashKv(revision))
+                .map(hash -> new DataHash.Hashed(
+                        revision,
+                        hash.path("compact_revision").asLong(),
+                        hash.path("hash").asLong()));
+    }
+
+    private Optional<JsonNode> hashKv(long revision) throws IOException, InterruptedException {
+        return ask("1h", "endpoint", "hashkv", "--rev=" + revision).map(answer -> answer.at("/0/HashKV"));
+    }
+
+    private Optional<JsonNode> ask(String within, String... words) throws IOException, InterruptedException {
+        var call = scratch.start(
+                kit.etcdctl(),
+                Stream.concat(
+                                Stream.of("--endpoints=" + CLIENT, "--write-out=json", "--command-timeout=" + within),
+                                Stream.of(words))
+                        .toList());
+        return call.succeeds(brake) ? Optional.of(json.readTree(call.output())) : Optional.empty();
+    }
+}

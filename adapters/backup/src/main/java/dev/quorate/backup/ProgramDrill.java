@@ -1,0 +1,161 @@
+package dev.quorate.backup;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.database.Bytes;
+import dev.quorate.core.database.FileBytes;
+import dev.quorate.core.database.WholeDatabase;
+import dev.quorate.core.delivery.Result;
+import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.RestoreDrill;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Drills snapshots with the etcd programs of this machine, in folders below `home`.
+public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock) implements RestoreDrill {
+    private static final int BUFFER_BYTES = 256 << 10;
+    private static final int PAGES_BETWEEN_LOOKS = 1024;
+    private static final Duration AT_LEAST = Duration.ofMinutes(3);
+    private static final long SLOWEST_BYTES_A_SECOND = 5 << 20;
+
+    /// A shell adds the signal's number to this.
+    private static final int SIGNALED = 128;
+
+    private static final int LONGEST_COMPLAINT = 200;
+
+    /// Go ends with the same code for these as for bad data.
+    private static final Pattern SHORTAGE =
+            Pattern.compile("no space left|quota exceeded|cannot allocate memory|out of memory|too many open files");
+
+    /// Removes the copies that a power loss has left. Call it before the first drill.
+    public static void sweep(Path home) throws IOException {
+        Scratch.remove(home);
+    }
+
+    @Override
+    public Optional<String> damage(Snapshot snapshot, Brake brake) throws IOException {
+        try (var file = new FileBytes(Path.of(snapshot.path()))) {
+            var sum = Sha256.begin();
+            for (var at = 0L; at < file.size(); at += BUFFER_BYTES) {
+                brake.check();
+                sum.update(file.read(at, (int) Math.min(BUFFER_BYTES, file.size() - at)));
+            }
+            return Sha256.hex(sum).equals(snapshot.sha256())
+                    ? WholeDatabase.damage(new Breakable(file, brake))
+                    : Optional.of("it does not match its checksum");
+        }
+    }
+
+    @Override
+    public Result restore(Snapshot snapshot, long hashAt, Brake brake) throws IOException {
+        try (var file = new FileBytes(Path.of(snapshot.path()))) {
+            var version = WholeDatabase.version(file);
+            if (version.isEmpty()) {
+                return new NoProgram("it does not say which etcd made it");
+            }
+            var kit = programs.fitting(version.get());
+            if (kit.isEmpty()) {
+                return new NoProgram(EtcdPrograms.lacking(version.get()));
+            }
+            brake.check();
+            return restore(snapshot, hashAt, kit.get(), limited(snapshot, brake));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Brake.GaveWay("I am shutting down");
+        }
+    }
+
+    private Brake limited(Snapshot snapshot, Brake brake) {
+        var most = AT_LEAST.plusSeconds(snapshot.bytes() / SLOWEST_BYTES_A_SECOND);
+        var end = clock.elapsed().plus(most);
+        return () -> {
+            brake.check();
+            if (clock.elapsed().compareTo(end) > 0) {
+                throw new IOException("it took more than " + most.toMinutes() + " min");
+            }
+        };
+    }
+
+    private Result restore(Snapshot snapshot, long hashAt, EtcdPrograms.Kit kit, Brake brake)
+            throws IOException, InterruptedException {
+        try (var scratch = new Scratch(home)) {
+            var etcd = new LoneEtcd(scratch, kit, brake);
+            var restoring = etcd.restore(Path.of(snapshot.path()));
+            if (!restoring.succeeds(brake)) {
+                return failed(restoring, kit, brake);
+            }
+            etcd.switchOffLogin();
+            var member = etcd.start(snapshot.bytes());
+            var revision = etcd.awaitRevision(member);
+            if (revision.isEmpty()) {
+                return failed(member, kit, brake);
+            }
+            var hash = hashAt > 0 ? etcd.hash(hashAt, revision.getAsLong()) : Optional.<DataHash.Hashed>empty();
+            var keys = etcd.keys();
+            if (member.hasEnded()) {
+                return failed(member, kit, brake);
+            }
+            if (keys.isEmpty() && snapshot.alarms().stream().noneMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT)) {
+                throw new IOException("the restored etcd started, but did not answer a read");
+            }
+            return new Served(kit.version(), revision.getAsLong(), keys, hash);
+        }
+    }
+
+    /// The snapshot is blamed only if nothing was short, and the same etcd starts without it.
+    private Result failed(Scratch.Running program, EtcdPrograms.Kit kit, Brake brake)
+            throws IOException, InterruptedException {
+        if (program.process().exitValue() > SIGNALED) {
+            throw new IOException(program.name() + " got signal "
+                    + (program.process().exitValue() - SIGNALED) + ". If it was OOM-killed, raise my memory limit");
+        }
+        var complaint = program.complaint();
+        var why = program.name() + " failed: " + Escaped.cut(Escaped.line(essence(complaint)), LONGEST_COMPLAINT);
+        if (SHORTAGE.matcher(complaint).find()) {
+            throw new IOException(why);
+        }
+        try (var scratch = new Scratch(home)) {
+            var empty = new LoneEtcd(scratch, kit, brake);
+            if (empty.awaitRevision(empty.start(0)).isEmpty()) {
+                throw new IOException(why);
+            }
+        }
+        return new Rejected(why);
+    }
+
+    /// Drops level, time and caller from a line of etcd's log.
+    private static String essence(String line) {
+        return line.substring(Math.max(0, line.indexOf("\"msg\":"))).replace('`', '\'');
+    }
+
+    private static final class Breakable implements Bytes {
+        private final Bytes file;
+        private final Brake brake;
+        private long reads;
+
+        Breakable(Bytes file, Brake brake) {
+            this.file = file;
+            this.brake = brake;
+        }
+
+        @Override
+        public long size() {
+            return file.size();
+        }
+
+        @Override
+        public ByteBuffer read(long offset, int length) throws IOException {
+            if (++reads % PAGES_BETWEEN_LOOKS == 0) {
+                brake.check();
+            }
+            return file.read(offset, length);
+        }
+    }
+}

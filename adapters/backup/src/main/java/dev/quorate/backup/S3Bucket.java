@@ -1,0 +1,24 @@
+package dev.quorate.backup;
+
+import dev.quorate.core.network.Network;
+import java.io.IOException;
+import java.net.URI;
+
+/// An S3-compatible bucket, addressed by path, and the key to it.
+///
+/// - `server`: without a path
+/// - `prefix`: empty, or ends with a slash
+public record S3Bucket(
+        URI server,
+        String name,
+        String prefix,
+        String region,
+        String keyId,
+        Reader<String> secret,
+        Reader<Network> network) {
+
+    /// Reads at each use what may change while the bot runs.
+    public interface Reader<T> {
+        T read() throws IOException;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.quorate.backup;
+
+import dev.quorate.core.port.Brake;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/// A private folder and the programs that run in it. Neither outlives the bot, even if that is killed: shells wait on
+/// pipes from the bot, and the kernel closes those.
+final class Scratch implements Closeable {
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration TO_END = Duration.ofSeconds(30);
+    private static final int MOST_SAID = 64 << 10;
+
+    /// Removes the folder unless the bot says that it has. A dying program may add a last file, hence twice.
+    private static final String JANITOR = """
+        trap '' HUP INT TERM
+        read -r _ || { rm -rf -- "$1"; sleep 1; rm -rf -- "$1"; }
+        """;
+
+    /// Runs a program, and kills it when stdin ends. If memory runs out, the kernel takes the program and not the bot.
+    private static final String LEASH = """
+        exec 3<&0
+        ( { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null; exec "$@" ) </dev/null 3<&- &
+        child=$!
+        ( trap '' HUP INT TERM; read -r _ <&3; kill -9 "$child" ) >/dev/null 2>&1 &
+        watcher=$!
+        exec 2>/dev/null
+        wait "$child"
+        code=$?
+        kill -9 "$watcher"
+        wait "$watcher"
+        exit "$code"
+        """;
+
+    private final Path folder;
+    private final Process janitor;
+    private final List<Process> started = new ArrayList<>();
+
+    Scratch(Path parent) throws IOException {
+        Files.createDirectories(parent);
+        // Only its owner can enter a temporary directory.
+        folder = Files.createTempDirectory(parent, "drill-").toAbsolutePath();
+        janitor = bare(List.of("/bin/sh", "-c", JANITOR, "quorate-drill", folder.toString()))
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    /// etcd reads every flag from the environment too, so the bot's own could point it at a real cluster.
+    static ProcessBuilder bare(List<String> command) {
+        var builder = new ProcessBuilder(command);
+        builder.environment().clear();
+        builder.environment().put("PATH", "/usr/bin:/bin");
+        if (System.getProperty("os.arch").equals("aarch64")) {
+            // etcd 3.4 demands it.
+            builder.environment().put("ETCD_UNSUPPORTED_ARCH", "arm64");
+        }
+        return builder;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    /// A program's output stays in the folder, because it may hold keys of the cluster.
+    record Running(String name, Process process, Path out, Path errors) {
+
+        /// Waits until the program ends or the brake throws. Returns whether it succeeded.
+        boolean succeeds(Brake brake) throws IOException, InterruptedException {
+            while (!process.waitFor(POLL)) {
+                brake.check();
+            }
+            return process.exitValue() == 0;
+        }
+
+        /// Whether it has ended after a short wait.
+        boolean hasEnded() throws InterruptedException {
+            return process.waitFor(POLL);
+        }
+
+        String output() throws IOException {
+            return end(out);
+        }
+
+        /// Returns the line that best says why it failed. A trace of Go follows the line that matters.
+        String complaint() throws IOException {
+            var lines = end(errors).lines().filter(line -> !line.isBlank()).toList();
+            return lines.stream()
+                    .filter(Pattern.compile("^(panic|fatal error|Error): |\"level\":\"(fatal|panic)\"")
+                            .asPredicate())
+                    .findFirst()
+                    .or(() -> lines.reversed().stream().findFirst())
+                    .orElse("exit code " + process.exitValue());
+        }
+
+        private static String end(Path file) throws IOException {
+            try (var in = Files.newInputStream(file)) {
+                in.skipNBytes(Math.max(0, Files.size(file) - MOST_SAID));
+                return new String(in.readNBytes(MOST_SAID), StandardCharsets.UTF_8);
+            }
+        }
+    }
+
+    Running start(Path program, List<String> arguments) throws IOException {
+        var name = String.valueOf(program.getFileName());
+        var out = folder.resolve(name + ".out");
+        var errors = folder.resolve(name + ".errors");
+        var command = new ArrayList<>(List.of("/bin/sh", "-c", LEASH, "quorate-drill", program.toString()));
+        command.addAll(arguments);
+        var process = bare(command)
+                .directory(folder.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(errors.toFile())
+                .start();
+        started.removeIf(old -> !old.isAlive());
+        started.add(process);
+        return new Running(name, process, out, errors);
+    }
+
+    /// If this fails or is interrupted, the janitor does the rest.
+    @Override
+    public void close() throws IOException {
+        try (var word = janitor.getOutputStream()) {
+            for (var process : started) {
+                process.getOutputStream().close();
+            }
+            for (var process : started) {
+                process.waitFor(TO_END);
+            }
+            remove(folder);
+            word.write('\n');
+            word.flush();
+            janitor.waitFor(TO_END);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Follows no links. Whatever somebody else removes meanwhile is no failure.
+    static void remove(Path path) throws IOException {
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            for (var name : Objects.requireNonNullElse(path.toFile().list(), new String[0])) {
+                remove(path.resolve(name));
+            }
+        }
+        Files.deleteIfExists(path);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.quorate.backup;
+
+import dev.quorate.core.port.Brake;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+
+/// Files of one cluster, in a folder or a bucket. The message of an IOException is a clause for people.
+public interface Shelf {
+
+    /// As shown to people.
+    String name();
+
+    /// Begins one piece of work. Secrets are read again each time.
+    Visit visit(Brake brake) throws IOException;
+
+    /// Where `quorate check` may write without leaving anything behind.
+    default Shelf forTrial() {
+        return this;
+    }
+
+    interface Visit extends Closeable {
+        List<String> names() throws IOException;
+
+        InputStream read(String name) throws IOException;
+
+        Upload write(String name) throws IOException;
+
+        /// A file that is not there is no failure.
+        void delete(String name) throws IOException;
+
+        @Override
+        default void close() {}
+    }
+
+    /// A file appears only with `commit`, and whole. Closing without it leaves nothing.
+    interface Upload extends Closeable {
+        void add(byte[] bytes, int offset, int length) throws IOException;
+
+        void commit() throws IOException;
+    }
+}

@@ -1,0 +1,6 @@
+/// What happens to a snapshot after it is saved: the restore drill with real etcd programs, and encrypted copies in a
+/// folder or a bucket. Must never know a cluster's endpoints or credentials.
+@NullMarked
+package dev.quorate.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package dev.quorate.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Snapshot;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/// Files and programs for the tests of this module.
+final class Fixtures {
+    static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
+
+    private Fixtures() {}
+
+    static Snapshot snapshot(Path file, long revision) throws IOException {
+        var sum = Sha256.begin();
+        sum.update(Files.readAllBytes(file));
+        return new Snapshot(NOON, file.toString(), Files.size(file), Sha256.hex(sum), revision);
+    }
+
+    static Snapshot random(Path file, int bytes) throws IOException {
+        var content = new byte[bytes];
+        new Random(bytes).nextBytes(content);
+        return snapshot(Files.write(file, content), 7);
+    }
+
+    static String tool(String name) throws IOException {
+        return run("../../deploy/tools/backup-tool", name).strip();
+    }
+
+    static String run(String... words) throws IOException {
+        var process = new ProcessBuilder(words)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (var out = process.getInputStream()) {
+            var said = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(process.onExit().join().exitValue())
+                    .as(String.join(" ", words))
+                    .isZero();
+            return said;
+        }
+    }
+
+    static void await(String sign, BooleanSupplier seen) {
+        var end = System.nanoTime() + Duration.ofSeconds(90).toNanos();
+        while (!seen.getAsBoolean()) {
+            assertThat(end - System.nanoTime()).as(sign).isPositive();
+            LockSupport.parkNanos(20_000_000);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.quorate.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.core.port.Brake;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class FolderShelfTest extends PlaceContract {
+
+    @Override
+    Shelf shelf() throws IOException {
+        return new FolderShelf(Files.createDirectories(home.resolve("mounted")), "prod");
+    }
+
+    @Test
+    void a_folder_that_is_not_mounted_is_not_made() {
+        assertThatThrownBy(() -> new FolderShelf(home.resolve("absent"), "prod").visit(Brake.NEVER))
+                .hasMessageContaining("Mount or create it");
+    }
+
+    @Test
+    void a_trial_by_root_makes_no_folder_that_would_lock_the_bot_out() throws Exception {
+        assertThat(place().tryOut()).isEmpty();
+
+        assertThat(home.resolve("mounted")).isEmptyDirectory();
+    }
+
+    @Test
+    void the_next_copy_removes_what_a_crash_left() throws Exception {
+        Files.writeString(Files.createDirectories(home.resolve("mounted/prod")).resolve("old.db.age.part"), "half");
+
+        assertThat(place().put(Fixtures.random(home.resolve("one.db"), 100), Brake.NEVER))
+                .isTrue();
+
+        assertThat(names()).containsExactlyInAnyOrder("one.db.age", "one.db.properties");
+    }
+
+    @Test
+    void a_malformed_key_is_refused_without_being_quoted() {
+        assertThatThrownBy(() -> AgeKeys.of("AGE-SECRET-KEY-1NOTAKEY", List.of()))
+                .hasMessage("not a key of age")
+                .hasNoCause();
+        assertThatThrownBy(() -> AgeKeys.of("# only a comment", List.of())).hasMessage("not a key of age");
+    }
+}

@@ -1,0 +1,102 @@
+package dev.quorate.contract;
+
+import dev.quorate.core.cluster.Url;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A real etcd of one member on loopback, and etcdctl for it.
+public final class OneEtcd implements AutoCloseable {
+    private static final Duration WITHIN = Duration.ofSeconds(60);
+
+    private final Path home;
+    private final int port = freePort();
+    private final int peerPort = freePort();
+    private final List<String> flags;
+    private Process process;
+    private int starts;
+
+    public OneEtcd(Path home, String... flags) throws IOException {
+        this.home = Files.createDirectories(home);
+        this.flags = List.of(flags);
+        process = start();
+    }
+
+    /// The folders of the programs that the tests use.
+    public static List<Path> programs() {
+        return List.of(
+                EtcdBinary.path().resolveSibling(""), EtcdBinary.etcdctl().resolveSibling(""));
+    }
+
+    public static int freePort() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    public Url url() {
+        return new Url("http", "127.0.0.1", port);
+    }
+
+    private Process start() throws IOException {
+        var peer = "http://127.0.0.1:" + peerPort;
+        var command = new ArrayList<>(List.of(
+                EtcdBinary.path().toString(),
+                "--data-dir=" + home.resolve("data-" + starts++),
+                "--listen-client-urls=" + url(),
+                "--advertise-client-urls=" + url(),
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=default=" + peer,
+                "--heartbeat-interval=20",
+                "--election-timeout=100"));
+        command.addAll(flags);
+        var started = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("etcd.log").toFile())
+                .start();
+        var end = System.nanoTime() + WITHIN.toNanos();
+        while (tried("--command-timeout=300ms", "get", "any").isEmpty()) {
+            if (!started.isAlive() || System.nanoTime() > end) {
+                started.destroyForcibly();
+                throw new IOException("etcd did not start: " + Files.readString(home.resolve("etcd.log")));
+            }
+        }
+        return started;
+    }
+
+    /// Starts again with an empty disk, under the same ids.
+    public void wipe() throws IOException {
+        close();
+        process = start();
+    }
+
+    public String ctl(String... words) throws IOException {
+        return tried(words).orElseThrow(() -> new IOException("etcdctl failed: " + String.join(" ", words)));
+    }
+
+    /// Returns what etcdctl prints, if it succeeds.
+    public Optional<String> tried(String... words) throws IOException {
+        var command = new ArrayList<>(List.of(EtcdBinary.etcdctl().toString(), "--endpoints=" + url()));
+        command.addAll(List.of(words));
+        var call = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (var out = call.getInputStream()) {
+            var said = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+            return call.onExit().join().exitValue() == 0 ? Optional.of(said) : Optional.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

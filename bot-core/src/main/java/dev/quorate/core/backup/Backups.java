@@ -1,0 +1,49 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.port.Brake;
+import dev.quorate.core.port.RestoreDrill;
+import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.SnapshotFolder;
+import java.io.IOException;
+import java.util.Optional;
+
+/// One cluster's snapshots, and the ports that work on them. A cluster without a schedule has only its folder used.
+public record Backups(
+        ClusterName cluster,
+        Optional<Schedule> schedule,
+        SnapshotSource source,
+        SnapshotFolder folder,
+        RestoreDrill drill,
+        Optional<SecondPlace> secondPlace) {
+
+    /// Begins the names of scheduled snapshots.
+    String prefix() {
+        return cluster + "-scheduled-";
+    }
+
+    Optional<Snapshot> named(String fileName) {
+        return folder.snapshots().stream()
+                .filter(one -> one.fileName().equals(fileName))
+                .findFirst();
+    }
+
+    /// Throws unless the disk can take these bytes, and a run could still start afterwards.
+    void needRoom(long bytes) throws IOException {
+        var room = folder.room();
+        if (room.freeBytes() - bytes < room.neededBytes()) {
+            throw new IOException(
+                    "only " + room.text() + ", and I need " + Math.ceilDiv(bytes + room.neededBytes(), 1 << 20)
+                            + " MiB there so that a repair can still start");
+        }
+    }
+
+    /// Also breaks off when the disk gets short of `bytes`, because others write to it too.
+    Brake keepingRoom(long bytes, Brake brake) {
+        return () -> {
+            brake.check();
+            needRoom(bytes);
+        };
+    }
+}

@@ -1,0 +1,33 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.notice.Escaped;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+
+/// Puts failures of files and networks into words.
+public final class Causes {
+    private static final int LONGEST = 400;
+
+    private Causes() {}
+
+    /// Returns one short line, without a final period.
+    public static String clause(IOException failure) {
+        var text = failure instanceof FileSystemException file
+                ? "I cannot use " + file.getFile() + ": " + reason(file)
+                : Objects.requireNonNullElse(
+                        failure.getMessage(), failure.getClass().getSimpleName());
+        var line = Escaped.cut(Escaped.line(text), LONGEST);
+        return line.endsWith(".") ? line.substring(0, line.length() - 1) : line;
+    }
+
+    private static String reason(FileSystemException failure) {
+        return switch (failure) {
+            case AccessDeniedException _ -> "permission denied";
+            case NoSuchFileException _ -> "it is not there";
+            default -> Objects.requireNonNullElse(failure.getReason(), "something else is in its place");
+        };
+    }
+}

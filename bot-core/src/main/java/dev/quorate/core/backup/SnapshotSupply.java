@@ -1,0 +1,35 @@
+package dev.quorate.core.backup;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Brings the snapshot that somebody names into the bot's folder, before a plan is made from it.
+public interface SnapshotSupply {
+    SnapshotSupply NONE = (_, _, _) -> new Ready(List.of());
+
+    /// `word` is a file name or `latest`. `meanwhile` is told if this may take long.
+    Result obtain(ClusterName cluster, String word, Consumer<String> meanwhile) throws InterruptedException;
+
+    sealed interface Result { // / Adds what the approver must know.
+        Planned on(Planned planned);
+    }
+
+    /// Planning may go on, also if there is no such snapshot. `remarks` belong on the card.
+    record Ready(List<String> remarks) implements Result {
+        @Override
+        public Planned on(Planned planned) {
+            return planned instanceof Plan plan ? plan.remarking(remarks) : planned;
+        }
+    }
+
+    record Failed(Refusal refusal) implements Result {
+        @Override
+        public Planned on(Planned planned) {
+            return refusal;
+        }
+    }
+}

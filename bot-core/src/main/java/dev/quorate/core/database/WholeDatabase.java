@@ -1,0 +1,86 @@
+package dev.quorate.core.database;
+
+import dev.quorate.core.cluster.Version;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Reads what a restore drill needs from a snapshot.
+public final class WholeDatabase {
+    /// Those that etcd reads at every start.
+    private static final List<String> BUCKETS =
+            List.of("key", "meta", "lease", "alarm", "cluster", "members", "auth", "authUsers", "authRoles");
+
+    private static final int LONGEST_VERSION = 32;
+
+    private WholeDatabase() {}
+
+    /// Walks every page that holds data, in constant memory. Returns what is wrong, as a clause.
+    public static Optional<String> damage(Bytes file) throws IOException {
+        if (EtcdDatabase.end(file) instanceof EtcdDatabase.Damaged(var why)) {
+            return Optional.of(why);
+        }
+        try {
+            var bolt = BoltFile.open(file);
+            for (var name : BUCKETS) {
+                var bucket = bolt.bucket(name);
+                if (bucket.isPresent()) {
+                    bucket.get().backward(new InOrder(file.size()));
+                }
+            }
+            return Optional.empty();
+        } catch (Damage e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Demands that the keys descend, and that all values lie within the file.
+    private static final class InOrder implements Bucket.Visitor {
+        private final long size;
+        private byte[] later = new byte[0];
+
+        InOrder(long size) {
+            this.size = size;
+        }
+
+        @Override
+        public void visit(BucketEntry entry) throws Damage {
+            var key = new byte[entry.key().remaining()];
+            entry.key().get(key);
+            if (key.length == 0 || (later.length > 0 && Arrays.compareUnsigned(key, later) >= 0)) {
+                throw new Damage("its keys are out of order at byte " + entry.offset());
+            }
+            if (entry.end() > size) {
+                throw new Damage("the value at byte " + entry.offset() + " ends beyond the file");
+            }
+            later = key;
+        }
+    }
+
+    /// Returns the version that the members had agreed on. Its patch number is always 0.
+    public static Optional<Version> version(Bytes file) throws IOException {
+        var entry = entry(file, "cluster", "clusterVersion");
+        return entry.isEmpty()
+                ? Optional.empty()
+                : Version.parse(StandardCharsets.US_ASCII
+                        .decode(entry.get().value(LONGEST_VERSION))
+                        .toString());
+    }
+
+    /// Returns the offset of the byte that is 1 while etcd demands a login, if it is 1.
+    public static OptionalLong loginSwitch(Bytes file) throws IOException {
+        var entry = entry(file, "auth", "authEnabled");
+        return entry.isPresent() && entry.get().value(2).equals(ByteBuffer.wrap(new byte[] {1}))
+                ? OptionalLong.of(entry.get().offset())
+                : OptionalLong.empty();
+    }
+
+    private static Optional<BucketEntry> entry(Bytes file, String bucket, String key) throws IOException {
+        var found = BoltFile.open(file).bucket(bucket);
+        return found.isPresent() ? found.get().get(key) : Optional.empty();
+    }
+}

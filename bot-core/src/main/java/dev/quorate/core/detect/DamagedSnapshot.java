@@ -1,0 +1,52 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.List;
+
+/// The newest snapshot would not restore. Only a note, because the cluster serves and the room has been told.
+final class DamagedSnapshot implements Detector {
+    static final Code DAMAGED = new Code(
+            "snapshot-damaged",
+            Layer.BOT,
+            Severity.NOTE,
+            "The bot's newest snapshot failed its drill.",
+            "The bot's disk, or the data of the member that sent it, is damaged.",
+            "Check that disk, then `save snapshot`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(DAMAGED);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        return seen.snapshots().stream()
+                .limit(1)
+                .filter(newest -> newest.is(Proof.Kind.DAMAGED))
+                .map(newest -> finding(newest, seen))
+                .toList();
+    }
+
+    private static Finding finding(Snapshot damaged, ClusterState seen) {
+        var proof = damaged.proof().orElseThrow();
+        return DAMAGED.inCluster("My newest snapshot is damaged.")
+                .shownBy(Clue.read(proof.at(), damaged.fileName() + ": " + proof.detail()))
+                .meaning(seen.snapshot()
+                        .map(usable -> "The newest usable one is " + usable.age(seen.at()) + " old.")
+                        .orElse("I have no usable one."))
+                .curedBy(
+                        seen.health() instanceof ClusterHealth.Clear
+                                ? new Cure.Command("Check my disk, then:", "save snapshot")
+                                : new Cure.ByHand("Check my disk."));
+    }
+}

@@ -1,0 +1,36 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Risk;
+import java.time.Duration;
+import java.util.List;
+
+/// Tells whoever approves a destructive plan whether there is a snapshot that is known to restore.
+public record ProvenRestore(ClusterState seen) {
+
+    public Plan on(Plan plan) {
+        return plan.risk().compareTo(Risk.DESTRUCTIVE) < 0 ? plan : plan.remarking(List.of(Plan.PROVEN + when() + "."));
+    }
+
+    private String when() {
+        return Snapshot.lastRestored(seen.snapshots())
+                .map(this::when)
+                .orElseGet(() -> seen.snapshots().stream()
+                        .filter(one -> one.is(Proof.Kind.READ))
+                        .findFirst()
+                        .map(one -> "never. A snapshot that is " + one.age(seen.at()) + " old was only read")
+                        .orElse("never"));
+    }
+
+    /// A fresh drill of old data must not pass for fresh data.
+    private String when(Snapshot restored) {
+        var drilled = restored.proof().orElseThrow().at();
+        return Snapshot.since(drilled, seen.at()) + " ago"
+                + (Duration.between(restored.at(), drilled).toHours() < 1
+                        ? ""
+                        : ", of a snapshot that is " + restored.age(seen.at()) + " old");
+    }
+}

@@ -1,0 +1,20 @@
+package dev.quorate.core.port;
+
+import java.io.IOException;
+
+/// Lets long work in the background be broken off. The work asks it several times a second.
+public interface Brake {
+    Brake NEVER = () -> {};
+
+    /// Throws if the work must end now. The message is a clause for people.
+    void check() throws IOException;
+
+    /// Nothing is wrong, but something else comes first. The work is done again later.
+    class GaveWay extends IOException {
+        private static final long serialVersionUID = 1;
+
+        public GaveWay(String why) {
+            super(why);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.quorate.core.port;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Version;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Tests snapshots on the bot's own machine. It is given no way to the cluster, and no credentials.
+public interface RestoreDrill {
+
+    /// Reads the file through. Returns what is wrong with it, as a clause.
+    Optional<String> damage(Snapshot snapshot, Brake brake) throws IOException;
+
+    /// Restores a snapshot without `damage`, starts it and asks it. Leaves no process and no copy behind.
+    /// `hashAt` is the revision at which the restored data is hashed; 0 for no hash.
+    Result restore(Snapshot snapshot, long hashAt, Brake brake) throws IOException;
+
+    sealed interface Result {}
+
+    /// `keys` is empty under a CORRUPT alarm, because etcd serves none then.
+    record Served(Version version, long revision, OptionalLong keys, Optional<DataHash.Hashed> hash)
+            implements Result {}
+
+    /// etcd runs here, but not from this snapshot. `why` is a clause.
+    record Rejected(String why) implements Result {}
+
+    /// This machine has no etcd that fits the snapshot. `why` is a clause.
+    record NoProgram(String why) implements Result {}
+}

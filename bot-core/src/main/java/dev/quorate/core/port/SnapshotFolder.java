@@ -1,0 +1,50 @@
+package dev.quorate.core.port;
+
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The folder of one cluster's snapshots on the bot's disk. The message of an IOException is a clause for people.
+public interface SnapshotFolder {
+
+    Path path();
+
+    /// The newest first.
+    List<Snapshot> snapshots();
+
+    Disk.Room room() throws IOException;
+
+    /// Stores the snapshot's provenance beside it, atomically.
+    void note(Snapshot snapshot) throws IOException;
+
+    void delete(Snapshot snapshot) throws IOException;
+
+    /// Deletes what a crash left of the snapshots whose names begin like this.
+    void sweep(String prefix) throws IOException;
+
+    /// Whether the file was written to after its last note.
+    boolean hasChanged(Snapshot snapshot) throws IOException;
+
+    /// The names of former snapshots that are not listed any more, because their size has changed.
+    List<String> broken() throws IOException;
+
+    /// The last write in the snapshot, if it can be read.
+    Optional<StoredChange> lastChange(Snapshot snapshot);
+
+    /// Keeps these bytes as the snapshot that is described, if they have its size and checksum.
+    void receive(Snapshot described, InputStream bytes, Brake brake) throws IOException;
+
+    /// Makes a snapshot of a file that another tool made. Returns false if the folder has no such file.
+    boolean adopt(String fileName, Instant now) throws IOException;
+
+    /// What people have been told is wrong. It is kept here, so that a restart does not repeat it.
+    Set<String> told();
+
+    void told(Set<String> troubles) throws IOException;
+}

@@ -1,0 +1,124 @@
+package dev.quorate.core.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class RetentionTest {
+    private static final Instant START = Instant.parse("2026-11-22T00:00:00Z");
+
+    /// The newest first.
+    private final List<Snapshot> folder = new ArrayList<>();
+
+    private int taken;
+
+    private Snapshot add(long revision, UnaryOperator<Provenance> known) {
+        taken++;
+        folder.addFirst(new Snapshot(START.plusSeconds(21_600L * taken), "/" + taken, 1, "sum", revision)
+                .with(known.apply(Provenance.by(Provenance.Maker.SCHEDULE).from(new ClusterId(1)))));
+        return folder.getFirst();
+    }
+
+    private static UnaryOperator<Provenance> restored(long keys) {
+        return known -> known.with(new Proof(Proof.Kind.RESTORED, START, "", OptionalLong.of(keys)));
+    }
+
+    private static UnaryOperator<Provenance> found(Proof.Kind kind) {
+        return known -> known.with(new Proof(kind, START, ""));
+    }
+
+    /// Adds 28 snapshots, and keeps two after each.
+    private List<String> week(LongUnaryOperator revision, UnaryOperator<Provenance> known, String... inUse) {
+        for (var step = 0; step < 28; step++) {
+            add(revision.applyAsLong(step), known);
+            new Retention(folder)
+                    .toHold()
+                    .forEach(held -> folder.replaceAll(one -> one.path().equals(held.path()) ? held : one));
+            folder.removeAll(new Retention(folder).expired(2, Set.of(inUse)));
+        }
+        return folder.stream().map(Snapshot::path).toList();
+    }
+
+    @Test
+    void of_a_cluster_that_grows_or_idles_the_newest_stay() {
+        assertThat(week(step -> 10 + step, restored(100))).containsExactly("/28", "/27");
+        assertThat(week(_ -> 50, restored(100))).containsExactly("/56", "/55");
+    }
+
+    @Test
+    void only_scheduled_ones_are_deleted_or_counted() {
+        Stream.of(Provenance.Maker.PLAN, Provenance.Maker.FETCH, Provenance.Maker.OTHER_TOOL)
+                .forEach(maker -> add(1, _ -> Provenance.by(maker)));
+
+        assertThat(week(step -> 10 + step, restored(100))).containsExactly("/31", "/30", "/3", "/2", "/1");
+    }
+
+    @Test
+    void the_last_one_before_a_wipe_stays_even_when_the_new_data_overtakes_it() {
+        add(90, restored(10));
+        add(100, restored(10));
+
+        assertThat(week(step -> 1 + 50 * step, restored(10))).containsExactly("/30", "/29", "/2");
+        assertThat(folder.getLast().provenance().held()).contains("the revision fell from 100 to 1");
+    }
+
+    @Test
+    void the_last_one_under_another_cluster_id_stays() {
+        add(100, restored(10));
+
+        assertThat(week(step -> 200 + step, known -> restored(10).apply(known).from(new ClusterId(2))))
+                .containsExactly("/29", "/28", "/1");
+    }
+
+    @Test
+    void the_last_one_before_nearly_all_keys_were_deleted_stays() {
+        add(100, restored(5000));
+
+        assertThat(week(step -> 101 + step, restored(3))).containsExactly("/29", "/28", "/1");
+    }
+
+    @Test
+    void the_last_one_before_a_corrupt_alarm_stays() {
+        var good = add(100, restored(10));
+        folder.set(0, add(101, restored(10)).with(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT))));
+
+        assertThat(new Retention(folder).toHold()).extracting(Snapshot::path).containsExactly(good.path());
+    }
+
+    @Test
+    void a_damaged_one_is_not_the_last_before_a_loss() {
+        add(90, restored(10));
+        add(100, found(Proof.Kind.DAMAGED));
+
+        assertThat(week(step -> 1 + 50 * step, restored(10))).containsExactly("/30", "/29", "/1");
+    }
+
+    @Test
+    void the_last_restored_the_last_read_and_the_last_copied_stay() {
+        add(1, known -> restored(10).apply(known).copiedTo("there"));
+        add(2, restored(10));
+        add(3, restored(10));
+        add(4, found(Proof.Kind.READ));
+
+        assertThat(week(step -> 10 + step, found(Proof.Kind.DAMAGED))).containsExactly("/32", "/31", "/4", "/3", "/1");
+    }
+
+    @Test
+    void one_that_an_open_plan_names_stays() {
+        assertThat(week(step -> 10 + step, restored(10), "/5")).containsExactly("/28", "/27", "/5");
+    }
+}

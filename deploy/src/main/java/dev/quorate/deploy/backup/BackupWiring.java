@@ -1,0 +1,95 @@
+package dev.quorate.deploy.backup;
+
+import dev.quorate.backup.AgeKeys;
+import dev.quorate.backup.BucketShelf;
+import dev.quorate.backup.EncryptedPlace;
+import dev.quorate.backup.EtcdPrograms;
+import dev.quorate.backup.FolderShelf;
+import dev.quorate.backup.ProgramDrill;
+import dev.quorate.backup.S3Bucket;
+import dev.quorate.backup.Shelf;
+import dev.quorate.core.backup.Backups;
+import dev.quorate.core.backup.SnapshotSource;
+import dev.quorate.core.network.Network;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.SecondPlace;
+import dev.quorate.deploy.config.ClusterSettings;
+import dev.quorate.deploy.config.SnapshotSettings;
+import dev.quorate.etcd.SnapshotDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// Makes the ports for one cluster's snapshots, without using them. `store` is the bot's own folder.
+public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
+
+    public static Path folderOf(Path store, ClusterSettings cluster) {
+        return store.resolve("snapshots").resolve(cluster.inventory().name().value());
+    }
+
+    public Backups backups(EtcdPort etcd) throws IOException {
+        return new Backups(
+                cluster.inventory().name(),
+                cluster.snapshots().map(SnapshotSettings::schedule),
+                new SnapshotSource(etcd, cluster.inventory().endpoints()),
+                new SnapshotDirectory(folderOf(store, cluster)),
+                new ProgramDrill(drills(), programs(), clock),
+                secondPlace().map(SecondPlace.class::cast));
+    }
+
+    /// Beside the snapshots, so that it is on the disk whose space is watched.
+    public Path drills() {
+        return folderOf(store, cluster).resolve(".drills");
+    }
+
+    public EtcdPrograms programs() {
+        return new EtcdPrograms(cluster.snapshots()
+                .map(SnapshotSettings::programs)
+                .filter(folders -> !folders.isEmpty())
+                .orElseGet(() -> Arrays.stream(
+                                System.getenv().getOrDefault("PATH", "").split(":", -1))
+                        .filter(folder -> folder.startsWith("/"))
+                        .map(Path::of)
+                        .toList()));
+    }
+
+    public Optional<EncryptedPlace> secondPlace() throws IOException {
+        var to = cluster.snapshots().flatMap(SnapshotSettings::copyTo);
+        if (to.isEmpty()) {
+            return Optional.empty();
+        }
+        var recipients = to.get().recipients();
+        var keyFile = to.get().keyFile();
+        var keys = keyFile.isPresent()
+                ? keyFile.get().as(text -> AgeKeys.of(text, recipients))
+                : AgeKeys.of("", recipients);
+        return Optional.of(new EncryptedPlace(shelf(to.get().target()), keys));
+    }
+
+    private Shelf shelf(SnapshotSettings.Target target) {
+        var name = cluster.inventory().name().value();
+        return switch (target) {
+            case SnapshotSettings.Folder(var path) -> new FolderShelf(path, name);
+            case SnapshotSettings.S3 s3 ->
+                new BucketShelf(
+                        new S3Bucket(
+                                s3.server(),
+                                s3.bucket(),
+                                s3.prefix(),
+                                s3.region(),
+                                s3.keyId(),
+                                () -> s3.secret().as(BackupWiring::notEmpty),
+                                () -> Network.of(System.getenv(), s3.caFile())),
+                        name);
+        };
+    }
+
+    private static String notEmpty(String secret) {
+        if (secret.isEmpty()) {
+            throw new IllegalArgumentException("empty");
+        }
+        return secret;
+    }
+}

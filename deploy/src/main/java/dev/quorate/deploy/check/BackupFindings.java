@@ -1,0 +1,79 @@
+package dev.quorate.deploy.check;
+
+import dev.quorate.backup.EncryptedPlace;
+import dev.quorate.backup.EtcdPrograms;
+import dev.quorate.core.backup.Causes;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.network.Blocked;
+import dev.quorate.core.port.Brake;
+import dev.quorate.deploy.backup.BackupWiring;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks what a cluster's scheduled snapshots need: the programs for a drill, and the second place.
+record BackupFindings(BackupWiring wiring, ConnectedCluster connected, Duration deadline) {
+
+    List<CheckLine> findings() throws InterruptedException {
+        var findings = new ArrayList<CheckLine>();
+        if (wiring.cluster().snapshots().isPresent()) {
+            drill().ifPresent(findings::add);
+            try {
+                var place = wiring.secondPlace();
+                if (place.isPresent()) {
+                    findings.add(tried(place.get()));
+                }
+            } catch (IOException e) {
+                findings.add(CheckLine.fail(about(Causes.clause(e)), "correct `key-file` under `copy-to`"));
+            }
+        }
+        return findings;
+    }
+
+    /// Says nothing if no member answers, which has a line of its own.
+    private Optional<CheckLine> drill() throws InterruptedException {
+        var version = connected.inventory().endpoints().stream()
+                .map(endpoint -> connected.etcd().look(endpoint, deadline))
+                .flatMap(view -> view instanceof EndpointView.Answered answered
+                        ? Stream.of(answered.status().version())
+                        : Stream.empty())
+                .findFirst();
+        if (version.isEmpty()) {
+            return Optional.empty();
+        }
+        if (version.get().generation() == Generation.V2) {
+            return Optional.of(CheckLine.fail(about("etcd 2 has none"), "remove `snapshots` from this cluster"));
+        }
+        return Optional.of(wiring.programs()
+                .fitting(version.get())
+                .map(kit -> CheckLine.ok(about("drills use etcd " + kit.version() + " from " + kit.etcd())))
+                .orElseGet(() -> CheckLine.warn(
+                        about(EtcdPrograms.lacking(version.get()) + ", so they are only read"),
+                        "unpack that release of etcd into a folder, and name it in `drill-with`")));
+    }
+
+    private CheckLine tried(EncryptedPlace place) {
+        try {
+            var copies = place.list(Brake.NEVER).size();
+            var works = about(place.name() + " can be written and read, and holds " + copies
+                    + (copies == 1 ? " snapshot" : " snapshots")
+                    + (place.canOpen() ? "" : "; a restore from there needs `key-file`"));
+            return place.tryOut()
+                    .map(why -> CheckLine.warn(
+                            works + ". Deleting fails: " + why, "allow it, or remove old copies yourself"))
+                    .orElseGet(() -> CheckLine.ok(works));
+        } catch (IOException e) {
+            return CheckLine.fail(
+                    about(place.name() + " does not work: " + Causes.clause(e)),
+                    e instanceof Blocked blocked ? blocked.instead() : "repair it, or correct `copy-to`");
+        }
+    }
+
+    private String about(String words) {
+        return "snapshots of " + connected.inventory().name() + ": " + words;
+    }
+}

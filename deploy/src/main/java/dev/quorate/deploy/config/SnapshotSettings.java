@@ -1,0 +1,44 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.core.backup.Schedule;
+import dev.quorate.deploy.yaml.SecretFile;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// `snapshots` of one cluster.
+///
+/// - `programs`: the folders in which a drill looks for etcd; empty for the PATH
+public record SnapshotSettings(Schedule schedule, List<Path> programs, Optional<CopyTo> copyTo) {
+
+    public SnapshotSettings {
+        programs = List.copyOf(programs);
+    }
+
+    /// `keyFile` holds secret keys of age, and `recipients` are public ones. At least one of them is there.
+    public record CopyTo(Target target, Optional<SecretFile> keyFile, List<String> recipients) {}
+
+    public sealed interface Target {}
+
+    public record Folder(Path path) implements Target {}
+
+    /// `prefix` is empty, or ends with a slash.
+    public record S3(
+            URI server,
+            String bucket,
+            String prefix,
+            String region,
+            String keyId,
+            SecretFile secret,
+            Optional<Path> caFile)
+            implements Target {}
+
+    public List<SecretFile> secrets() {
+        return copyTo.stream()
+                .flatMap(to -> Stream.concat(
+                        to.keyFile().stream(), to.target() instanceof S3 s3 ? Stream.of(s3.secret()) : Stream.empty()))
+                .toList();
+    }
+}

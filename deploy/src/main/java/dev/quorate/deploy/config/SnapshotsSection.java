@@ -1,0 +1,121 @@
+package dev.quorate.deploy.config;
+
+import dev.quorate.backup.AgeKeys;
+import dev.quorate.core.backup.Schedule;
+import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.deploy.yaml.YamlField;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Reads a cluster's `snapshots`.
+final class SnapshotsSection {
+    private static final List<String> KEYS = List.of("every", "keep", "drill-with", "copy-to");
+    private static final List<String> OF_COPY = List.of("folder", "s3", "key-file", "recipients");
+    private static final List<String> OF_S3 = List.of("url", "region", "access-key-id", "secret-key-file", "ca-file");
+    private static final Duration SHORTEST = Duration.ofSeconds(5);
+    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final int USUALLY_KEPT = 28;
+    private static final int MOST_KEPT = 500;
+    private static final String URL = "https://s3.eu-central-1.amazonaws.com/BUCKET/PREFIX";
+    private static final Pattern BUCKET_PATH = Pattern.compile("/([\\w-][\\w.-]*)((?:/[\\w-][\\w.-]*)*)/?");
+
+    private SnapshotsSection() {}
+
+    static SnapshotSettings read(YamlField field) {
+        var section = field.section(KEYS);
+        var keep = section.read("keep", at -> at.number(1, MOST_KEPT), USUALLY_KEPT);
+        var programs = section.read("drill-with", SnapshotsSection::folders, List.<Path>of());
+        var copyTo = section.read("copy-to", at -> Optional.of(copyTo(at)), Optional.<SnapshotSettings.CopyTo>empty());
+        var every =
+                section.need("every", "6h").duration(SHORTEST, LONGEST, "a time such as 30m or 6h, from 5s to 168h");
+        return new SnapshotSettings(new Schedule(every, keep), programs, copyTo);
+    }
+
+    private static List<Path> folders(YamlField field) {
+        return field.items("[/opt/etcd-3.5, /opt/etcd-3.6]").stream()
+                .map(item -> {
+                    var folder = item.path("/opt/etcd-3.6");
+                    if (!Files.isDirectory(folder)) {
+                        throw item.wrong(
+                                "there is no folder " + folder + "; name the folder that holds etcd and etcdctl");
+                    }
+                    return folder;
+                })
+                .toList();
+    }
+
+    private static SnapshotSettings.CopyTo copyTo(YamlField field) {
+        var section = field.section(OF_COPY);
+        if (section.find("folder").isPresent() == section.find("s3").isPresent()) {
+            throw section.lacks("write either folder: /mnt/backup or s3: {url: " + URL + ", ...}");
+        }
+        if (section.find("key-file").isEmpty() && section.find("recipients").isEmpty()) {
+            throw section.lacks("copies are always encrypted; run age-keygen -o age.key, and write key-file: age.key");
+        }
+        return new SnapshotSettings.CopyTo(
+                section.find("folder")
+                        .<SnapshotSettings.Target>map(folder -> new SnapshotSettings.Folder(folder.path("/mnt/backup")))
+                        .orElseGet(() -> s3(section.need("s3", "{url: " + URL + "}"))),
+                section.find("key-file").map(SnapshotsSection::keyFile),
+                section.read("recipients", SnapshotsSection::recipients, List.of()));
+    }
+
+    private static SecretFile keyFile(YamlField field) {
+        var file = SecretFile.at(field, "age.key");
+        // A file that is missing or open to others is reported already.
+        if (Files.isRegularFile(file.path())) {
+            try {
+                var _ = file.as(text -> AgeKeys.of(text, List.of()));
+            } catch (IOException _) {
+                throw field.wrong(file.path() + " holds no key of age without a passphrase; make one with age-keygen");
+            }
+        }
+        return file;
+    }
+
+    private static List<String> recipients(YamlField field) {
+        var keys = field.texts("[age1...]");
+        try {
+            var _ = AgeKeys.of("", keys);
+            return keys;
+        } catch (IllegalArgumentException _) {
+            throw field.wrong("not public keys of age; write what age-keygen -y prints");
+        }
+    }
+
+    private static SnapshotSettings.S3 s3(YamlField field) {
+        var section = field.section(OF_S3);
+        var at = section.need("url", URL);
+        var url = URI.create(at.url("https", "http"));
+        var path = BUCKET_PATH.matcher(url.getRawPath());
+        if (!path.matches() || url.getRawQuery() != null) {
+            throw at.wrong("not the address of a bucket; write " + URL + ", with letters, digits, dots and dashes");
+        }
+        // The signature covers the Host header, and Java leaves the usual port out of that.
+        var isUsualPort = url.getPort() == (url.getScheme().equals("https") ? 443 : 80) || url.getPort() < 0;
+        return new SnapshotSettings.S3(
+                URI.create(url.getScheme() + "://" + url.getHost() + (isUsualPort ? "" : ":" + url.getPort())),
+                path.group(1),
+                path.group(2).isEmpty() ? "" : path.group(2).substring(1) + "/",
+                section.read("region", region -> word(region, "eu-central-1"), "us-east-1"),
+                word(section.need("access-key-id", "AKIA..."), "AKIA..."),
+                section.secret("secret-key-file", "s3-secret"),
+                section.find("ca-file").map(file -> SecretFile.plain(file, "company-ca.pem")));
+    }
+
+    /// It goes into a header.
+    private static String word(YamlField field, String example) {
+        var text = field.text(example);
+        if (!text.matches("[!-~]{1,256}")) {
+            throw field.wrong("not one word; write " + example);
+        }
+        return text;
+    }
+}

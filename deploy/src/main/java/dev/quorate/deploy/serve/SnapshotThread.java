@@ -1,0 +1,85 @@
+package dev.quorate.deploy.serve;
+
+import dev.quorate.backup.ProgramDrill;
+import dev.quorate.core.backup.Backups;
+import dev.quorate.core.backup.Keeper;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.Clock;
+import dev.quorate.deploy.backup.BackupWiring;
+import dev.quorate.deploy.config.Configuration;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the schedule of snapshots. It has a thread of the system, because it hashes and encrypts for minutes, and a
+/// virtual one would keep the runs from their carrier meanwhile.
+final class SnapshotThread implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration TO_END = Duration.ofSeconds(5);
+
+    private final List<BackupWiring> wirings;
+    private final Runnable round;
+    private final Clock clock;
+    private final Thread thread = Thread.ofPlatform().daemon().name("snapshots").unstarted(this::run);
+
+    SnapshotThread(
+            Configuration configuration, List<Watched> clusters, Engine engine, BooleanSupplier leads, Clock clock) {
+        this.clock = clock;
+        wirings = configuration.clusters().stream()
+                .map(cluster -> new BackupWiring(configuration.store().folder(), cluster, clock))
+                .toList();
+        var backups = new ArrayList<Backups>();
+        try {
+            for (var at = 0; at < clusters.size(); at++) {
+                backups.add(wirings.get(at).backups(clusters.get(at).etcd()));
+            }
+        } catch (IOException e) {
+            throw new CannotStart(String.valueOf(e.getMessage()), e);
+        }
+        round = engine.keepSnapshots(new Keeper(backups, leads, clock));
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        wirings.forEach(SnapshotThread::sweep);
+        try {
+            while (wirings.stream()
+                    .anyMatch(wiring -> wiring.cluster().snapshots().isPresent())) {
+                round.run();
+                clock.pause(TICK);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void sweep(BackupWiring wiring) {
+        try {
+            ProgramDrill.sweep(wiring.drills());
+        } catch (IOException e) {
+            LOG.warn("what an earlier drill left in {} cannot be removed", wiring.drills(), e);
+        }
+    }
+
+    /// Waits, so that after a reload there are not two transfers.
+    @Override
+    public void close() {
+        thread.interrupt();
+        try {
+            if (thread.isAlive() && !thread.join(TO_END)) {
+                LOG.warn("a snapshot is still being worked on while I close");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package dev.quorate.deploy.serve;
+
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
+import dev.quorate.backup.AgeKeys;
+import dev.quorate.backup.EncryptedPlace;
+import dev.quorate.backup.EtcdPrograms;
+import dev.quorate.backup.FolderShelf;
+import dev.quorate.backup.ProgramDrill;
+import dev.quorate.contract.OneEtcd;
+import dev.quorate.core.backup.Backups;
+import dev.quorate.core.backup.Keeper;
+import dev.quorate.core.backup.Schedule;
+import dev.quorate.core.backup.SnapshotSource;
+import dev.quorate.core.backup.SnapshotSupply;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.SnapshotFolder;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Progress;
+import dev.quorate.etcd.EtcdAccess;
+import dev.quorate.etcd.EtcdByGeneration;
+import dev.quorate.etcd.SnapshotDirectory;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The keeper with a real etcd, real files and a clock that is turned by hand.
+abstract class KeeperStories {
+    static final ClusterName PROD = new ClusterName("prod");
+
+    @TempDir
+    Path home;
+
+    final SettableClock clock = new SettableClock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    final List<String> room = new ArrayList<>();
+    final List<Progress> open = new ArrayList<>();
+    boolean leads = true;
+    List<Path> programs = List.of();
+    Optional<Disk.Room> disk = Optional.empty();
+    AgeKeys keys;
+    OneEtcd etcd;
+    EtcdByGeneration port;
+    SnapshotDirectory folder;
+    Keeper keeper;
+    Runnable round;
+
+    @BeforeEach
+    void start() throws Exception {
+        var secret = new X25519KeyPairGenerator().generateKeyPair().getPrivate().getEncoded();
+        keys = AgeKeys.of(new String(secret, StandardCharsets.US_ASCII), List.of());
+        etcd = new OneEtcd(home.resolve("etcd"));
+        etcd.ctl("put", "first", "1");
+        Files.createDirectories(home.resolve("second"));
+        bot("store");
+        // The first call loads gRPC, which on a busy machine takes longer than the schedule waits.
+        var _ = port.look(etcd.url(), Duration.ofMinutes(1));
+    }
+
+    @AfterEach
+    void stop() {
+        port.close();
+        etcd.close();
+    }
+
+    void restart(String store) {
+        port.close();
+        bot(store);
+    }
+
+    private void bot(String store) {
+        folder = new SnapshotDirectory(home.resolve(store));
+        port = new EtcdByGeneration(new EtcdAccess(Optional.empty(), Optional.empty(), folder.path()), clock);
+        keeper = new Keeper(
+                List.of(new Backups(
+                        PROD,
+                        Optional.of(new Schedule(Duration.ofHours(6), 2)),
+                        new SnapshotSource(port, List.of(etcd.url())),
+                        withDisk(folder),
+                        new ProgramDrill(home.resolve("drills"), new EtcdPrograms(programs), clock),
+                        Optional.of(new EncryptedPlace(new FolderShelf(home.resolve("second"), "prod"), keys)))),
+                () -> leads,
+                clock);
+        round = keeper.rounds(() -> open, (_, text) -> room.add(text));
+    }
+
+    private SnapshotFolder withDisk(SnapshotFolder real) {
+        return (SnapshotFolder) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {SnapshotFolder.class}, (_, method, arguments) -> {
+                    try {
+                        return method.getName().equals("room") && disk.isPresent()
+                                ? disk.get()
+                                : method.invoke(real, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNull(e.getCause());
+                    }
+                });
+    }
+
+    void after(Duration time) {
+        clock.advance(time);
+        round.run();
+    }
+
+    void periods(int count) {
+        IntStream.range(0, count).forEach(_ -> after(Duration.ofHours(6)));
+    }
+
+    Snapshot newest() {
+        return folder.snapshots().getFirst();
+    }
+
+    List<String> headlines() {
+        return room.stream().map(text -> text.lines().findFirst().orElseThrow()).toList();
+    }
+
+    SnapshotSupply.Result obtain(String word) throws InterruptedException {
+        return keeper.obtain(PROD, word, _ -> {});
+    }
+}

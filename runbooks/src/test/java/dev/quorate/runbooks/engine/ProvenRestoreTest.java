@@ -1,0 +1,73 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.notice.ProvenRestore;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// What a card says of the last restore that a drill has proven.
+final class ProvenRestoreTest {
+    private static final String REPLACE = "replace member 10.0.1.2 because its disk was wiped";
+    private static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
+
+    private final RehearsalBot bot = new RehearsalBot(3);
+
+    @AfterEach
+    void end() {
+        bot.close();
+    }
+
+    @Test
+    void a_destructive_card_says_it_and_a_mild_one_does_not() throws Exception {
+        assertThat(bot.answer("alice", "preview restart member 10.0.1.2")).doesNotContain(Plan.PROVEN);
+        assertThat(bot.answer("alice", "preview remove member 10.0.1.2")).contains(Plan.PROVEN + "never.");
+        bot.cluster.wipe(2);
+        assertThat(bot.answer("alice", REPLACE)).contains(Plan.PROVEN + "never.");
+    }
+
+    @Test
+    void only_a_restore_counts_and_a_fresh_drill_of_old_data_says_so() throws Exception {
+        bot.cluster.wipe(2);
+        bot.answer("alice", REPLACE);
+        var plan = bot.journal.entries(bot.journal.runs().getFirst()).stream()
+                .flatMap(entry -> entry.event() instanceof RunEvent.Proposed proposed
+                        ? Stream.of(proposed.request().plan())
+                        : Stream.empty())
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(said(
+                        plan,
+                        drilled(Proof.Kind.DAMAGED, 3, 3),
+                        drilled(Proof.Kind.READ, 4, 4),
+                        drilled(Proof.Kind.RESTORED, 5, 5)))
+                .isEqualTo("5 h ago.");
+        assertThat(said(plan, drilled(Proof.Kind.RESTORED, 72, 3)))
+                .isEqualTo("3 h ago, of a snapshot that is 3 days old.");
+        assertThat(said(plan, drilled(Proof.Kind.READ, 4, 4)))
+                .isEqualTo("never. A snapshot that is 4 h old was only read.");
+    }
+
+    private static String said(Plan plan, Snapshot... snapshots) {
+        var seen = new ClusterState(plan.ask().cluster(), NOW, List.of(), List.of(), List.of(snapshots));
+        return new ProvenRestore(seen).on(plan).remarks().getLast().substring(Plan.PROVEN.length());
+    }
+
+    private static Snapshot drilled(Proof.Kind kind, int hoursOld, int hoursAgo) {
+        return new Snapshot(
+                        NOW.minus(Duration.ofHours(hoursOld)), "/snapshots/" + hoursOld + ".db", 1, "0".repeat(64), 7)
+                .with(Provenance.OF_A_PLAN.with(new Proof(kind, NOW.minus(Duration.ofHours(hoursAgo)), "")));
+    }
+}
