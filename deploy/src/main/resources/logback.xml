@@ -13,6 +13,8 @@
   <logger name="dev.quorate" level="${QUORATE_LOG:-info}"/>
   <!-- It warns on every machine without a network card of its own, as in a container. -->
   <logger name="io.netty.util.internal.MacAddressUtil" level="error"/>
+  <!-- It warns of each connection to a frozen member, which a finding reports once. -->
+  <logger name="io.netty.handler.ssl.SslHandler" level="error"/>
   <root level="warn">
     <appender-ref ref="stderr"/>
   </root>

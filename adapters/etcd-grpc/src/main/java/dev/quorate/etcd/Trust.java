@@ -70,7 +70,8 @@ final class Trust {
 
     private SslContext load() {
         try {
-            var builder = SslContextBuilder.forClient();
+            // The store exists only in memory. The default type would spend 50 ms on a password for each cluster.
+            var builder = SslContextBuilder.forClient().keyStoreType("JKS");
             tls.ifPresent(paths -> builder.trustManager(paths.ca().toFile()));
             var client = tls.flatMap(EtcdAccess.Tls::client);
             if (client.isPresent()) {

@@ -55,9 +55,10 @@ final class Glances {
     /// With `fresh`, the metrics are read even if they are not due.
     Sight next(boolean fresh) throws InterruptedException {
         var observer = new Observer(briefly, around.clock());
-        var isConnected =
-                last.filter(before -> !before.seen().answered().isEmpty()).isPresent();
-        var glance = isConnected ? observer.lookAtEndpoints() : pacing.connecting(observer::lookAtEndpoints);
+        var kind = last.map(before ->
+                        before.seen().answered().isEmpty() ? Pacing.Look.AFTER_SILENCE : Pacing.Look.CONNECTED)
+                .orElse(Pacing.Look.FIRST);
+        var glance = pacing.looking(kind, observer::lookAtEndpoints);
         var runs = around.runs().apply(glance.name());
         var signs = signs(glance, runs);
         var now = around.clock().elapsed();
@@ -66,10 +67,13 @@ final class Glances {
         if (fresh || changed) {
             sampleDue = now;
         }
+        var sample = now.compareTo(sampleDue) >= 0
+                ? pacing.sampling(glance.answered().size(), () -> vitals(glance, changed))
+                : Optional.<Map<Url, Vitals>>empty();
         Sight sight;
-        if (now.compareTo(sampleDue) >= 0 && pacing.maySample(glance.answered().size())) {
+        if (sample.isPresent()) {
             sampleDue = now.plus(pacing.betweenSamples());
-            sight = renewed(glance, runs, signs, vitals(glance, changed), true);
+            sight = renewed(glance, runs, signs, sample.get(), true);
         } else if (changed || last.isEmpty()) {
             var known = last.map(before -> before.seen().exam().endpoints()).orElse(Map.of());
             sight = renewed(glance, runs, signs, known, false);

@@ -49,7 +49,7 @@ final class ClustersSection {
 
     private static final int MOST_HOSTS = 600;
     private static final int SERVICE_MEGABYTES = 192;
-    private static final int STEP_MEGABYTES = 32;
+    private static final int STEP_MEGABYTES = 8;
 
     private final Supplier<Chats> chats;
     private final Map<Url, String> takenBy = new HashMap<>();

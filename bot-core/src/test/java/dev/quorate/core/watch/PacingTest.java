@@ -1,0 +1,61 @@
+package dev.quorate.core.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.rehearsal.SettableClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class PacingTest {
+    private final SettableClock clock = new SettableClock(Instant.EPOCH);
+    private final Pacing pacing = new Pacing(3000, Duration.ofSeconds(10), clock);
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Semaphore begun = new Semaphore(0);
+
+    @AfterEach
+    void end() {
+        threads.shutdownNow();
+    }
+
+    private void hang(Pacing.Look kind, int looks) {
+        for (var n = 0; n < looks; n++) {
+            var _ = threads.submit(() -> pacing.looking(kind, () -> {
+                begun.release();
+                return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+            }));
+        }
+    }
+
+    @Test
+    void looks_that_hang_let_the_next_ones_begin_but_not_all_at_once() throws InterruptedException {
+        hang(Pacing.Look.FIRST, 500);
+        assertThat(begun.tryAcquire(4, 30, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.availablePermits()).isLessThan(100);
+    }
+
+    @Test
+    void a_crowd_of_first_looks_holds_up_samples_and_no_other_look() throws InterruptedException {
+        hang(Pacing.Look.FIRST, 500);
+        assertThat(begun.tryAcquire(3, 30, TimeUnit.SECONDS)).isTrue();
+
+        assertThat(pacing.looking(Pacing.Look.CONNECTED, () -> "seen")).isEqualTo("seen");
+        assertThat(pacing.looking(Pacing.Look.AFTER_SILENCE, () -> "seen")).isEqualTo("seen");
+        assertThat(pacing.sampling(3, () -> "sampled")).isEmpty();
+    }
+
+    @Test
+    void samples_beyond_the_rate_wait_for_time_to_pass() throws InterruptedException {
+        assertThat(pacing.sampling(60, () -> "all at once")).isPresent();
+        assertThat(pacing.sampling(3, () -> "too many")).isEmpty();
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(pacing.sampling(3, () -> "later")).isEqualTo(Optional.of("later"));
+    }
+}
