@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the scripts that people call first, `deploy/demo` and `deploy/test`, in a separate checkout. The lab, the
 /// bot, Maven and apt are stubs that print how they were called, and every user is root.
 final class FreshMachineTest {
-    private static final String SERVES = "[ $1 = chat ] || { echo ' ready, ' >&2; exec tail -f /dev/null; }";
+    private static final String SERVES =
+            "[ $1 = chat ] || { echo ' ready, ' >&2; exec tail -f /dev/null; }; echo Calling alice.";
 
     private static final String USERS_PATH = "/usr/local/bin:/usr/bin:/bin:/usr/local/games:/usr/games";
 
