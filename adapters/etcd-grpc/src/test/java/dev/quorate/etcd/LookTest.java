@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,39 @@ final class LookTest {
         Listening.await(endpoint, clock);
         assertThat(etcd.look(endpoint, DEADLINE)).isInstanceOf(EndpointView.Answered.class);
         current(endpoint);
+    }
+
+    @Test
+    void glances_write_nothing_into_the_log() {
+        var endpoint = cluster.endpoints().getFirst();
+        var before = glanced(endpoint).status().raftIndex();
+        assertThat(Stream.generate(() -> glanced(endpoint)).limit(20))
+                .allMatch(view -> view.status().raftIndex() == before);
+    }
+
+    @Test
+    void a_glance_sees_an_alarm_a_death_and_the_return_over_its_kept_connection() throws InterruptedException {
+        var endpoint = cluster.endpoints().getFirst();
+        var member = glanced(endpoint).status().memberId();
+        tell(AlarmRequest.AlarmAction.ACTIVATE, NOSPACE, member, endpoint);
+        var alarms = ((EndpointView.Current) glanced(endpoint).reading()).alarms();
+        tell(AlarmRequest.AlarmAction.DEACTIVATE, NOSPACE, member, endpoint);
+        assertThat(alarms).containsExactly(new Alarm(member, Alarm.Kind.NOSPACE));
+
+        cluster.killMember(0);
+        var dead = etcd.glance(endpoint, DEADLINE);
+        cluster.startMember(0);
+        Listening.await(endpoint, clock);
+        assertThat(dead)
+                .isInstanceOfSatisfying(
+                        EndpointView.Silent.class,
+                        silent -> assertThat(silent.kind()).isEqualTo(Silence.REFUSED));
+        assertThat(glanced(endpoint).status().memberId()).isEqualTo(member);
+    }
+
+    private EndpointView.Answered glanced(Url endpoint) {
+        return (EndpointView.Answered) eventually(
+                "it reads", () -> Optional.of(etcd.glance(endpoint, DEADLINE)).filter(LookTest::isCurrent));
     }
 
     @Test

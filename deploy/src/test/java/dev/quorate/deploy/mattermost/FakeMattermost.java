@@ -82,7 +82,7 @@ public final class FakeMattermost extends FlushingServer implements AutoCloseabl
         keep(post, id(person));
     }
 
-    synchronized List<String> told() {
+    public synchronized List<String> told() {
         return posts.stream()
                 .filter(post -> post.path("user_id").asText().equals(BOT))
                 .map(post -> post.path("message").asText())

@@ -1,0 +1,194 @@
+package dev.quorate.deploy.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dev.quorate.chat.console.CannotListen;
+import dev.quorate.chat.discord.fake.FakeDiscord;
+import dev.quorate.chat.slack.fake.FakeSlack;
+import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.chat.slack.fake.WallClock;
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.deploy.cli.Cli;
+import dev.quorate.deploy.config.ConfigurationFile;
+import dev.quorate.deploy.config.ConfigurationFolder;
+import dev.quorate.deploy.mattermost.FakeMattermost;
+import dev.quorate.deploy.wiring.Access;
+import dev.quorate.deploy.wiring.SystemClock;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The served bot speaks first in all three chats, at the watch's real pace.
+@Tag("slow")
+final class WatchedChatsTest {
+    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final String SLACK_ROOM = "C024BE91L";
+    private static final String ALICE = "U024BE7LH";
+    private static final String BOB = "U024BE7LJ";
+    private static final String DISCORD_ROOM = "1100000000000000001";
+    private static final String DISCORD_ALICE = "1000000000000000001";
+    private static final String CAUSE = "because its data is gone";
+
+    @AutoClose
+    private final FakeSlack slack = FakeSlack.start(new WallClock());
+
+    @AutoClose
+    private final FakeDiscord discord = FakeDiscord.start(new WallClock());
+
+    @AutoClose
+    private final FakeMattermost mattermost = new FakeMattermost();
+
+    private final SystemClock clock = new SystemClock();
+    private final SimulatedCluster cluster = new SimulatedCluster(new ClusterName("prod"), 3, clock);
+    private final ConfigurationFolder folder;
+
+    WatchedChatsTest(@TempDir Path temporary) throws IOException, InterruptedException {
+        slack.channel(SLACK_ROOM, ALICE, BOB);
+        slack.acknowledgeWithin(SOON);
+        discord.channel(DISCORD_ROOM);
+        var _ = discord.person(DISCORD_ALICE);
+        folder = ConfigurationFolder.in(temporary);
+        folder.put("slack-bot", FakeSlack.BOT_TOKEN, "rw-------");
+        folder.put("slack-app", FakeSlack.APP_TOKEN, "rw-------");
+        folder.put("discord-token", FakeDiscord.TOKEN, "rw-------");
+        folder.put("mattermost-token", FakeMattermost.TOKEN, "rw-------");
+        var server = mattermost.settings(FakeMattermost.TOKEN);
+        folder.write(String.join(
+                "\n",
+                "store: sqlite:quorate.db",
+                "clusters:",
+                "  prod:",
+                "    endpoints: [\"http://10.0.1.1:2379\", \"http://10.0.1.2:2379\", \"http://10.0.1.3:2379\"]",
+                "    ssh: {user: core, key: id_ed25519, known-hosts: known_hosts}",
+                "    rooms: [\"slack:%s\", \"discord:%s\", \"mattermost:%s\"]"
+                        .formatted(SLACK_ROOM, DISCORD_ROOM, FakeMattermost.id("ops")),
+                "    watch: {call: [tonight]}",
+                "people:",
+                "  alice: {slack: %s, discord: \"%s\", mattermost: %s, groups: [etcd-oncall, tonight]}"
+                        .formatted(ALICE, DISCORD_ALICE, FakeMattermost.id("alice")),
+                "  bob: {slack: %s, groups: [etcd-oncall]}".formatted(BOB),
+                "chats:",
+                "  slack: {mode: socket, bot-token-file: slack-bot, app-token-file: slack-app, api-url: \"%s\"}"
+                        .formatted(slack.apiUrl()),
+                "  discord: {token-file: discord-token, guilds: [\"%s\"], api-url: \"%s\", gateway-url: \"%s\"}"
+                        .formatted(FakeDiscord.GUILD, discord.apiUrl(), discord.gatewayUrl()),
+                "  mattermost: {token-file: mattermost-token, url: \"%s\", socket-url: \"%s\"}"
+                        .formatted(server.url(), server.socketUrl().orElseThrow())));
+    }
+
+    @Test
+    void one_message_calls_people_offers_the_cure_outlives_a_restart_and_ends() throws InterruptedException {
+        cluster.wipe(2);
+        try (var _ = new Serving()) {
+            awaitInAllChats(CAUSE);
+        }
+        var message = inSlack(CAUSE).getFirst();
+        var id = message.get("ts").getAsString();
+        assertThat(message.toString()).contains("<@" + ALICE + ">").doesNotContain("<@" + BOB + ">");
+        assertThat(discord.rings()).singleElement().asString().contains(DISCORD_ALICE);
+        assertThat(mattermost.told()).singleElement().asString().contains("@alice");
+
+        try (var _ = new Serving()) {
+            var _ = slack.person(ALICE).clicks(SLACK_ROOM, id, "say:replace member 10.0.1.2");
+            Waiting.until("the card", SOON, () -> !inSlack("\"approve").isEmpty());
+            var plan = slack.transcript(SLACK_ROOM).replaceFirst("(?s).*instead: approve (\\w+).*", "$1");
+            var _ = slack.person(ALICE).mentions(SLACK_ROOM, "approve " + plan + " because I am sure");
+            Waiting.until(
+                    "the refusal", SOON, () -> slack.sent(SLACK_ROOM).toString().contains("does not count"));
+            var _ = slack.person(BOB).mentions(SLACK_ROOM, "approve " + plan + " because its disk died");
+            awaitInAllChats("Over. prod is healthy");
+
+            var _ = slack.person(BOB).mentions(SLACK_ROOM, "quiet prod 2h because we move the rack");
+            awaitInAllChats("bob has asked me to keep quiet");
+        }
+        assertThat(inSlack(CAUSE))
+                .filteredOn(told -> !told.has("thread_ts") && told.toString().contains("Over."))
+                .extracting(told -> told.get("ts").getAsString())
+                .containsExactly(id);
+        assertThat(slack.transcript(SLACK_ROOM)).doesNotContain("I noticed it");
+        assertThat(slack.violations()).isEmpty();
+        assertThat(discord.violations()).isEmpty();
+        assertThat(record("list")).contains("Keep quiet about prod until", "bob");
+        assertThat(record("verify")).contains("2 runs");
+    }
+
+    private void awaitInAllChats(String words) {
+        try {
+            Waiting.until(words, SOON, () -> isInAllChats(words));
+        } catch (AssertionError e) {
+            throw new AssertionError(
+                    String.join(
+                            "\n",
+                            e.getMessage(),
+                            slack.transcript(SLACK_ROOM),
+                            discord.transcript(DISCORD_ROOM),
+                            mattermost.told().toString()),
+                    e);
+        }
+    }
+
+    private boolean isInAllChats(String words) {
+        return !inSlack(words).isEmpty()
+                && discord.messages(DISCORD_ROOM).toString().contains(words)
+                && mattermost.told().toString().replace("\\", "").contains(words);
+    }
+
+    private List<JsonObject> inSlack(String words) {
+        return slack.messages(SLACK_ROOM).stream()
+                .filter(message -> message.has("bot_id") && message.toString().contains(words))
+                .toList();
+    }
+
+    private String record(String command) {
+        var out = new ByteArrayOutputStream();
+        var stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+        var exit = new Cli(stream, stream)
+                .run("record", command, "--config", folder.file().toString());
+        var said = out.toString(StandardCharsets.UTF_8);
+        assertThat(exit).as(said).isZero();
+        return said;
+    }
+
+    private final class Serving implements AutoCloseable {
+        private final LeadershipLoop loop = new LeadershipLoop(
+                ConfigurationFile.read(folder.file()),
+                _ -> new Access.Ports(cluster, cluster, List.of()),
+                clock,
+                () -> {});
+        private final Thread thread = Thread.ofPlatform().name("served bot").start(this::serve);
+
+        Serving() {
+            Waiting.until(
+                    "three sockets",
+                    SOON,
+                    () -> slack.openSockets() == 1 && discord.connections() == 1 && mattermost.isConnected());
+        }
+
+        private void serve() {
+            try {
+                loop.begin();
+            } catch (CannotListen e) {
+                throw new AssertionError(e);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        @Override
+        public void close() {
+            loop.end();
+            thread.interrupt();
+            Waiting.until("the bot's end", SOON, () -> !thread.isAlive() && slack.openSockets() == 0);
+        }
+    }
+}
