@@ -73,7 +73,7 @@ final class ClustersSection {
         var steps = Math.max(Math.ceilDiv(clusters.size(), MOST_CLUSTERS), Math.ceilDiv(hosts, MOST_HOSTS)) - 1;
         var needed = SERVICE_MEGABYTES + STEP_MEGABYTES * steps;
         // Java reports a little less than it was given.
-        var given = (Runtime.getRuntime().maxMemory() >> 20) * 1.05;
+        var given = (Runtime.getRuntime().maxMemory() >> 20) * 1.04;
         if (steps > 0 && needed > given) {
             throw field.wrong("one bot takes " + MOST_CLUSTERS + " clusters and " + MOST_HOSTS
                     + " hosts unless it gets more heap; set QUORATE_JAVA_OPTIONS=-Xmx" + needed + "m");
