@@ -46,6 +46,7 @@ final class FreshMachineTest {
         program("bin/id", "echo 0");
         program("bin/mvn", "echo mvn \"$@\"");
         program("bin/apt-get", "exit 1");
+        program("deploy/tools/backup-tool", "echo /bin/true");
     }
 
     private void program(String name, String does) throws IOException {

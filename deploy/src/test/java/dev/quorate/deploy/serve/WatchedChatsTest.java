@@ -119,7 +119,7 @@ final class WatchedChatsTest {
         assertThat(slack.violations()).isEmpty();
         assertThat(discord.violations()).isEmpty();
         assertThat(record("list")).contains("Keep quiet about prod until", "bob");
-        assertThat(record("verify")).contains("2 runs");
+        assertThat(record("verify")).contains("matches its hashes");
     }
 
     private void awaitInAllChats(String words) {
