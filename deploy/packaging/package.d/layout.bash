@@ -26,6 +26,7 @@ lay_pages() { # FOLDER
   cp "$root"/deploy/{quorate.service,slack-manifest.yaml} "$1/deploy/"
   # Earlier packages had these two at the top.
   cp "$1"/deploy/* "$1/"
+  install -D --mode=644 --target-directory="$1/deploy/monitoring" "$root"/deploy/monitoring/{quorate.rules.yaml,grafana-dashboard.json}
 }
 
 # The bill of materials has the name and text of each library's license. Notices come from the libraries' jars.

@@ -1,5 +1,6 @@
 package dev.quorate.journal;
 
+import dev.quorate.core.port.Outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,6 +53,13 @@ final class StandbyStoreTest {
     void close() {
         ada.close();
         bob.close();
+    }
+
+    @Test
+    void what_it_leaves_for_a_chat_counts_as_undelivered() {
+        assertThat(leading.undelivered("slack")).isEqualTo(new Undelivered(0, Optional.empty()));
+        bob.store().outbox().put(Instant.EPOCH, List.of(new Outbox.Outgoing(PLACE, new Notice.Answered("late"))));
+        assertThat(leading.undelivered("slack")).isEqualTo(new Undelivered(1, Optional.of(Instant.EPOCH)));
     }
 
     @Test

@@ -27,7 +27,7 @@ public record HttpTokens(Optional<SecretFile> metrics, Optional<SecretFile> aler
         var file = SecretFile.at(field, "/etc/quorate/token");
         if (Files.isRegularFile(file.path()) && !holdsToken(file)) {
             field.note("a token is one word of at least " + Token.SHORTEST
-                    + " ASCII characters; run openssl rand -hex 32 >" + file.path());
+                    + " ASCII characters; name a file with one, such as from openssl rand -hex 32");
         }
         return file;
     }

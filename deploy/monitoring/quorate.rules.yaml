@@ -1,0 +1,81 @@
+# Alert rules for Prometheus, on Quorate's own metrics. The name of the job that scrapes it must begin with "quorate".
+# Send them to a pager, and not only to Quorate: its webhook ignores alerts with origin="quorate".
+# Each rule drops the label instance, so that an alert goes on when another bot takes the lead.
+groups:
+  - name: quorate-bot
+    rules:
+      - alert: QuorateSilent
+        expr: |
+          (max by (job) (up{job=~"quorate.*"}) unless on (job) quorate_ready == 1)
+          or absent(up{job=~"quorate.*"})
+        for: 3m
+        labels: {severity: critical, origin: quorate}
+        annotations:
+          summary: No Quorate is ready, so nobody may hear of a failing etcd.
+          description: The bot is down, hangs, cannot lead or is not scraped. See `journalctl -u quorate`, and Prometheus' page /targets.
+      - alert: QuorateRestarting
+        expr: max by (job) (changes(process_start_time_seconds{job=~"quorate.*"}[30m])) >= 4
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: Quorate has restarted {{ $value }} times in 30 minutes.
+      - alert: QuorateWatchLags
+        expr: max by (job) (quorate_watch_lag_seconds) > 60
+        for: 5m
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: Quorate's watch is over a minute late for at least one cluster.
+      - alert: QuorateChatUnreachable
+        expr: |
+          min by (job, chat) (quorate_chat_connected) == 0
+          or max by (job, chat) (quorate_outbox_wait_seconds) > 120
+        for: 5m
+        labels: {severity: critical, origin: quorate}
+        annotations:
+          summary: Quorate cannot hear {{ $labels.chat }}, or its messages do not arrive there.
+      - alert: QuorateDropsAlerts
+        expr: |
+          sum by (job, outcome) (increase(quorate_webhook_requests_total{outcome=~"unauthorized|malformed|not_found|too_large"}[15m])) > 0
+          or sum by (job, outcome) (increase(quorate_webhook_alerts_total{outcome="unmatched"}[15m])) > 0
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: Quorate has dropped alerts as {{ $labels.outcome }}. Check the receiver in Alertmanager.
+
+  - name: quorate-clusters
+    rules:
+      - alert: QuorateClusterDown
+        expr: max by (job, cluster) (quorate_cluster_state{state="down"}) == 1 unless on (job, cluster) quorate_cluster_quiet == 1
+        for: 1m
+        labels: {severity: critical, origin: quorate}
+        annotations:
+          summary: etcd cluster {{ $labels.cluster }} refuses writes or has no quorum. Ask Quorate to `diagnose`.
+      - alert: QuorateClusterUnseen
+        expr: max by (job, cluster) (quorate_cluster_state{state="unknown"}) == 1 unless on (job, cluster) quorate_cluster_quiet == 1
+        for: 5m
+        labels: {severity: critical, origin: quorate}
+        annotations:
+          summary: Quorate cannot see etcd cluster {{ $labels.cluster }}. It may be healthy, or all its hosts may be down.
+      - alert: QuorateClusterDegraded
+        expr: max by (job, cluster) (quorate_cluster_state{state="degraded"}) == 1 unless on (job, cluster) quorate_cluster_quiet == 1
+        for: 15m
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: etcd cluster {{ $labels.cluster }} is degraded. Ask Quorate to `diagnose`.
+      - alert: QuorateRunNeedsPerson
+        expr: sum by (job, cluster) (quorate_open_runs{state=~"needs-person|stopped"}) > 0
+        for: 15m
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: A run on {{ $labels.cluster }} stands still halfway. Ask Quorate for `status`.
+      - alert: QuorateCertificateExpires
+        expr: min by (job, cluster, kind) (quorate_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: A certificate ({{ $labels.kind }}) of {{ $labels.cluster }} has less than 14 days left. Ask Quorate for `certificates`.
+      # Only for a cluster that has had a proven restore. To demand one everywhere, add:
+      #   or (max by (job, cluster) (quorate_cluster_quiet) unless on (job, cluster) quorate_last_proven_restore_timestamp_seconds)
+      - alert: QuorateRestoreNotProven
+        expr: time() - max by (job, cluster) (quorate_last_proven_restore_timestamp_seconds) > 8 * 86400
+        for: 1h
+        labels: {severity: warning, origin: quorate}
+        annotations:
+          summary: No snapshot of {{ $labels.cluster }} was restored in a drill for 8 days. Ask Quorate for `snapshots`.
