@@ -1,6 +1,5 @@
 package dev.quorate.journal;
 
-import dev.quorate.core.port.Outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import dev.quorate.contract.JournalContract.EventSamples;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Journal.JournalException;
+import dev.quorate.core.port.Outbox;
 import dev.quorate.core.port.Outbox.Outgoing;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;

@@ -1,6 +1,5 @@
 package dev.quorate.deploy.serve;
 
-import dev.quorate.deploy.postgres.PostgresServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.Waiting;
@@ -10,6 +9,7 @@ import dev.quorate.core.port.Outbox;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Place;
+import dev.quorate.deploy.postgres.PostgresServer;
 import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.http.monitoring.Leader;
 import dev.quorate.journal.SqliteJournal;
@@ -41,7 +41,11 @@ final class LeaderProbesTest {
     @Test
     void readiness_and_the_series_of_clusters_move_with_the_lead() throws Exception {
         var first = MonitoredBot.freePort();
-        try (var client = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build(); var database = PostgresServer.in(folder); var ada = served("ada", database, first)) {
+        try (var client = HttpClient.newBuilder()
+                        .proxy(HttpClient.Builder.NO_PROXY)
+                        .build();
+                var database = PostgresServer.in(folder);
+                var ada = served("ada", database, first)) {
             awaits(client, first, "/readyz", "ok");
             var second = MonitoredBot.freePort();
             try (var _ = served("bea", database, second)) {
@@ -65,19 +69,31 @@ final class LeaderProbesTest {
             journal.outbox().put(oldest.plusSeconds(9), List.of(one, one));
             var backlogs = new ChatBacklogs(List.of(new ScriptedChat("slack"), new ScriptedChat("discord")), journal);
             backlogs.count();
-            assertThat(backlogs.latest()).containsExactly(new Leader.Chat("slack", true, 3, Optional.of(oldest)), new Leader.Chat("discord", true, 0, Optional.empty()));
+            assertThat(backlogs.latest())
+                    .containsExactly(
+                            new Leader.Chat("slack", true, 3, Optional.of(oldest)),
+                            new Leader.Chat("discord", true, 0, Optional.empty()));
         }
     }
 
     private ServedBot served(String name, PostgresServer database, int port) {
-        return new ServedBot(folder.resolve(name), database, new ServedBot.Choices("5m", "\"console:ops\"", "http: {listen: " + port + "}\n"), cluster, cluster);
+        return new ServedBot(
+                folder.resolve(name),
+                database,
+                new ServedBot.Choices("5m", "\"console:ops\"", "http: {listen: " + port + "}\n"),
+                cluster,
+                cluster);
     }
 
     private static void awaits(HttpClient client, int port, String path, String words) {
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).timeout(SOON).build();
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .timeout(SOON)
+                .build();
         Waiting.until(words + " at " + path, SOON, () -> {
             try {
-                return client.send(request, HttpResponse.BodyHandlers.ofString()).body().contains(words);
+                return client.send(request, HttpResponse.BodyHandlers.ofString())
+                        .body()
+                        .contains(words);
             } catch (IOException _) {
                 return false;
             } catch (InterruptedException e) {

@@ -41,30 +41,50 @@ final class RealPrometheusTest {
 
     @Test
     void promtool_passes_the_rules_and_each_fires_in_a_test() throws IOException, InterruptedException {
-        assertThat(run("", binary("promtool"), "test", "rules", RULE_TESTS.toString())).contains("SUCCESS");
-        assertThat(Files.readString(RULE_TESTS)).contains(new YAMLMapper().readTree(RULES.toFile()).findValuesAsText("alert"));
+        assertThat(run("", binary("promtool"), "test", "rules", RULE_TESTS.toString()))
+                .contains("SUCCESS");
+        assertThat(Files.readString(RULE_TESTS))
+                .contains(new YAMLMapper().readTree(RULES.toFile()).findValuesAsText("alert"));
     }
 
     @Test
-    void the_metrics_follow_the_conventions_and_are_those_that_the_rules_and_the_manual_name() throws IOException, InterruptedException {
+    void the_metrics_follow_the_conventions_and_are_those_that_the_rules_and_the_manual_name()
+            throws IOException, InterruptedException {
         try (var bot = troubled()) {
-            var metrics = bot.get("/metrics", "Authorization", "Bearer " + MonitoredBot.METRICS_TOKEN).body();
+            var metrics = bot.get("/metrics", "Authorization", "Bearer " + MonitoredBot.METRICS_TOKEN)
+                    .body();
             assertThat(run(metrics, binary("promtool"), "check", "metrics")).isEmpty();
             assertThat(names(metrics)).containsAll(names(Files.readString(RULES)));
-            assertThat(names(Files.readString(Path.of("../docs/operating/monitoring.md")).replace("quorate_cluster: ", ""))).isEqualTo(names(metrics));
+            assertThat(names(Files.readString(Path.of("../docs/operating/monitoring.md"))
+                            .replace("quorate_cluster: ", "")))
+                    .isEqualTo(names(metrics));
         }
     }
 
     @Test
     void each_query_of_the_dashboard_finds_data() throws IOException, InterruptedException {
-        var dashboard = new ObjectMapper().readTree(Path.of("monitoring/grafana-dashboard.json").toFile());
-        try (var bot = troubled(); var client = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
+        var dashboard = new ObjectMapper()
+                .readTree(Path.of("monitoring/grafana-dashboard.json").toFile());
+        try (var bot = troubled();
+                var client = HttpClient.newBuilder()
+                        .proxy(HttpClient.Builder.NO_PROXY)
+                        .build()) {
             var address = "127.0.0.1:" + MonitoredBot.freePort();
             var prometheus = prometheus(address, bot.port);
             try {
-                Waiting.until("two scrapes", Duration.ofMinutes(2), () -> !query(client, address, "count_over_time(quorate_ready[1m]) > 1").isEmpty());
-                assertThat(dashboard.findValuesAsText("expr")).hasSizeGreaterThanOrEqualTo(dashboard.path("panels").size())
-                        .allSatisfy(expr -> assertThat(query(client, address, expr.replace("$job", "quorate").replace("$cluster", "lab"))).as(expr).isNotEmpty());
+                Waiting.until(
+                        "two scrapes",
+                        Duration.ofMinutes(2),
+                        () -> !query(client, address, "count_over_time(quorate_ready[1m]) > 1")
+                                .isEmpty());
+                assertThat(dashboard.findValuesAsText("expr"))
+                        .hasSizeGreaterThanOrEqualTo(dashboard.path("panels").size())
+                        .allSatisfy(expr -> assertThat(query(
+                                        client,
+                                        address,
+                                        expr.replace("$job", "quorate").replace("$cluster", "lab")))
+                                .as(expr)
+                                .isNotEmpty());
             } finally {
                 prometheus.destroyForcibly().waitFor(1, TimeUnit.MINUTES);
             }
@@ -78,27 +98,42 @@ final class RealPrometheusTest {
         bot.seconds(60);
         bot.asks("replace member 10.0.1.2 because its disk was wiped");
         var shown = RichViews.certificate("good");
-        bot.leads(views -> List.of(RichViews.of(views.getFirst(), "lab", shown, List.of(RichViews.snapshot(1, Proof.Kind.RESTORED)))), bot.engine.watch());
+        bot.leads(
+                views -> List.of(RichViews.of(
+                        views.getFirst(), "lab", shown, List.of(RichViews.snapshot(1, Proof.Kind.RESTORED)))),
+                bot.engine.watch());
         return bot;
     }
 
     private Process prometheus(String address, int botPort) throws IOException, InterruptedException {
         var configuration = Files.writeString(folder.resolve("prometheus.yaml"), """
-                scrape_configs:
-                  - job_name: quorate
-                    scrape_interval: 1s
-                    authorization: {credentials_file: metrics-token}
-                    static_configs: [{targets: ["127.0.0.1:%d"]}]
-                """.formatted(botPort));
-        return new ProcessBuilder(binary("prometheus"), "--config.file=" + configuration, "--storage.tsdb.path=" + folder.resolve("data"), "--web.listen-address=" + address, "--log.level=error")
-                .redirectErrorStream(true).redirectOutput(folder.resolve("prometheus.log").toFile()).start();
+            scrape_configs:
+              - job_name: quorate
+                scrape_interval: 1s
+                authorization: {credentials_file: metrics-token}
+                static_configs: [{targets: ["127.0.0.1:%d"]}]
+            """.formatted(botPort));
+        return new ProcessBuilder(
+                        binary("prometheus"),
+                        "--config.file=" + configuration,
+                        "--storage.tsdb.path=" + folder.resolve("data"),
+                        "--web.listen-address=" + address,
+                        "--log.level=error")
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("prometheus.log").toFile())
+                .start();
     }
 
     /// Empty also for a wrong query, and while Prometheus starts.
     private static JsonNode query(HttpClient client, String address, String expr) {
-        var request = HttpRequest.newBuilder(URI.create("http://" + address + "/api/v1/query?query=" + URLEncoder.encode(expr, UTF_8))).timeout(Duration.ofSeconds(30));
+        var request = HttpRequest.newBuilder(
+                        URI.create("http://" + address + "/api/v1/query?query=" + URLEncoder.encode(expr, UTF_8)))
+                .timeout(Duration.ofSeconds(30));
         try {
-            return new ObjectMapper().readTree(client.send(request.build(), HttpResponse.BodyHandlers.ofString()).body()).at("/data/result");
+            return new ObjectMapper()
+                    .readTree(client.send(request.build(), HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .at("/data/result");
         } catch (IOException _) {
             return new ObjectMapper().missingNode();
         } catch (InterruptedException e) {
@@ -116,7 +151,11 @@ final class RealPrometheusTest {
 
     private String run(String input, String... command) throws IOException, InterruptedException {
         var output = folder.resolve("output");
-        var process = new ProcessBuilder(command).redirectInput(Files.writeString(folder.resolve("input"), input).toFile()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        var process = new ProcessBuilder(command)
+                .redirectInput(Files.writeString(folder.resolve("input"), input).toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
         assertThat(process.exitValue()).as(Files.readString(output)).isZero();
         return Files.readString(output);

@@ -1,0 +1,139 @@
+# shellcheck shell=bash disable=SC2154  # trials.bash has `root` and `lab`
+# The cluster, the bot, Prometheus and Alertmanager, somebody who reads the room, and somebody who looks at the page.
+
+bot_address=127.0.0.1:9390
+prometheus_address=127.0.0.1:9090
+alertmanager_address=127.0.0.1:9093
+started=()
+
+tell() { printf '\n%s  %s\n' "$(date -u +%T)" "$*"; }
+
+wrong() { stop 1 "WRONG: $1"; } # WHY
+
+awaits() { # SECONDS WHAT COMMAND...
+  local until=$((SECONDS + $1))
+  until "${@:3}"; do
+    ((SECONDS < until)) || wrong "waited $1 s in vain for $2."
+    sleep 0.5
+  done
+}
+
+fetch() { curl -sf -m 10 --noproxy '*' "$@"; }
+
+set_stage() {
+  work=$(mktemp -d /tmp/quorate-night.XXXXXX)
+  trap end_night EXIT
+  tell "three hosts with etcd, the bot, Prometheus and Alertmanager"
+  deploy_lab up 3 >"$work/lab.log" 2>&1 || stop 2 "the lab did not come up: $(tail -n 3 "$work/lab.log")"
+  deploy_lab put story 'written before' >/dev/null
+  start_watching_bot
+  start_alertmanager
+  start_prometheus
+  listen
+  sign_in
+  awaits 90 "the first scrapes" has 'count(up == 1) == 4 and on () quorate_cluster_state{state="healthy"} == 1'
+}
+
+end_night() {
+  local status=$?
+  kill "${started[@]}" 2>/dev/null || true
+  deploy_lab down >/dev/null
+  if ((status == 0)); then rm -rf "$work"; else say "The room and the logs are in $work."; fi
+}
+
+start_watching_bot() {
+  local token
+  for token in metrics alerts; do
+    od -An -tx1 -N16 /dev/urandom | tr -d ' \n' | install -m 600 /dev/stdin "$work/$token-token"
+  done
+  cat >>"$lab/quorate.yaml" <<YAML
+defaults: {watch: true}
+http: {listen: "$bot_address", metrics-token-file: $work/metrics-token, alerts-token-file: $work/alerts-token}
+YAML
+  "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
+  bot=$!
+  started+=("$bot")
+  awaits 240 "/readyz" fetch -o /dev/null "http://$bot_address/readyz"
+}
+
+# It repeats each alert every 20 s, which must not show in the room.
+start_alertmanager() {
+  cat >"$work/alertmanager.yaml" <<YAML
+route: {receiver: quorate, group_by: [alertname], group_wait: 2s, group_interval: 5s, repeat_interval: 20s}
+receivers:
+  - name: quorate
+    webhook_configs:
+      - url: http://$bot_address/alerts
+        max_alerts: 200
+        http_config: {authorization: {credentials_file: alerts-token}}
+YAML
+  # Debian's build reads its templates from /usr/share, and its package is only unpacked.
+  # shellcheck disable=SC2016  # for the inner shell
+  unshare --mount --propagation private sh -c 'mount --bind "${0%/bin/*}/share" /usr/share && exec "$0" "$@"' \
+    "$("$root/deploy/tools/prometheus-binary" prometheus-alertmanager)" --config.file="$work/alertmanager.yaml" --storage.path="$work/alertmanager" \
+    --web.listen-address=$alertmanager_address --cluster.listen-address= >"$work/alertmanager.log" 2>&1 &
+  started+=($!)
+  awaits 30 Alertmanager fetch -o /dev/null "http://$alertmanager_address/-/ready"
+}
+
+# The rule waits for 30 s, so that the first message is the watch's own.
+start_prometheus() {
+  cat >"$work/etcd.rules.yaml" <<'YAML'
+groups:
+  - name: etcd
+    rules:
+      - {alert: EtcdServerDown, expr: 'up{job="etcd"} == 0', for: 30s, annotations: {summary: "{{ $labels.instance }} is down"}}
+YAML
+  cat >"$work/prometheus.yaml" <<YAML
+global: {scrape_interval: 3s, evaluation_interval: 3s}
+rule_files: [etcd.rules.yaml, "$root/deploy/monitoring/quorate.rules.yaml"]
+alerting: {alertmanagers: [{static_configs: [{targets: ["$alertmanager_address"]}]}]}
+scrape_configs:
+  - {job_name: quorate, authorization: {credentials_file: metrics-token}, static_configs: [{targets: ["$bot_address"]}]}
+  - {job_name: etcd, file_sd_configs: [{files: [etcd.json], refresh_interval: 3s}]}
+YAML
+  scrape_etcd_at /metrics
+  "$("$root/deploy/tools/prometheus-binary" prometheus)" --config.file="$work/prometheus.yaml" --storage.tsdb.path="$work/prometheus" \
+    --web.listen-address=$prometheus_address >"$work/prometheus.log" 2>&1 &
+  started+=($!)
+}
+
+scrape_etcd_at() { # PATH
+  jq -n --arg path "$1" '[{targets: [range(1; 4) | "10.0.1.\(.):2379"], labels: {__metrics_path__: $path}}]' >"$work/etcd.new"
+  mv "$work/etcd.new" "$work/etcd.json"
+}
+
+has() { fetch "http://$prometheus_address/api/v1/query" --data-urlencode "query=$1" | grep -q '"value"'; } # QUERY
+
+# Keeps all that is said in the room, as the console's socket sends it: only that has each message's id. Every Debian has Perl.
+listen() {
+  perl -MIO::Socket::UNIX -e '$| = 1; $room = IO::Socket::UNIX->new(shift) or die $!; print $room shift, "\n"; print while <$room>' \
+    "$lab/chat.sock" '{"room": "ops", "as": "carol"}' >"$work/room.json" &
+  listener=$!
+  started+=("$listener")
+  awaits 60 "carol in the room" grep -q carol "$work/room.json"
+}
+
+# Prints the newest version of a message of the watch in one of these states. The last line may be half written.
+told() { jq -cR --arg states "$1" 'fromjson? | select(.kind == "incident" and (.state | test($states)))' "$work/room.json" | tail -n 1; } # STATES
+
+said() { [[ $(told "$1") =~ $2 ]]; } # STATES PATTERN
+
+show() { told "$1" | jq -r .text | sed 's/^/    /'; } # STATES
+
+messages_are() { # COUNT: so far; a message that changes is one
+  local count
+  kill -0 "$bot" "$listener" || wrong "the bot or the reader of the room has ended."
+  count=$(jq -rR 'fromjson? | select(.kind == "incident") | .incident' "$work/room.json" | sort -u | wc -l)
+  ((count == $1)) || wrong "the room has $count messages of the watch, not $1. The last: $(show .)"
+}
+
+sign_in() {
+  local ticket
+  ticket=$(chat --as alice -c page | sed -n 's/.*ticket=\([A-Za-z0-9_-]*\).*/\1/p')
+  fetch -o /dev/null --cookie-jar "$work/cookies" --data "ticket=$ticket" "http://$bot_address/login" || wrong "alice cannot sign in to the page."
+}
+
+page() { fetch --cookie "$work/cookies" "http://$bot_address$1"; } # PATH
+
+page_says() { [[ $(page "$1") == *"$2"* ]]; } # PATH TEXT
