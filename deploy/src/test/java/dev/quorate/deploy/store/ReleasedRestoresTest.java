@@ -7,11 +7,8 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Lineages;
 import dev.quorate.core.notice.Notice;
-import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Outbox;
-import dev.quorate.core.port.People.Account;
-import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.config.Store;
@@ -87,8 +84,7 @@ final class ReleasedRestoresTest {
         try (var engine = ReleasedStore.served(RELEASE, folder, journal.store())) {
             isDone(journal, "prod-eu");
             isDone(journal, "prod-us");
-            var vote = "approve " + newest(journal, "prod-ap").digest().brief() + " because it is right";
-            engine.handle(new Incoming(new Account("unix", "carol"), new Place("console:prod-ap", "later"), vote));
+            ReleasedStore.approve(engine, newest(journal, "prod-ap"));
             isDone(journal, "prod-ap");
         }
 

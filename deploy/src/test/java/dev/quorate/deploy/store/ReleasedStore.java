@@ -9,11 +9,14 @@ import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.runbooks.Runbooks;
@@ -67,6 +70,17 @@ final class ReleasedStore {
         engine.connect(List.of(new ScriptedChat("console", "unix"), new Away()));
         engine.recover();
         return engine;
+    }
+
+    /// Gives both approvals. Those from before a start do not count.
+    static void approve(Engine engine, Progress waiting) {
+        var place = new Place("console:" + waiting.request().plan().ask().cluster(), "later");
+        for (var person : List.of("bob", "carol")) {
+            engine.handle(new Incoming(
+                    new Account("unix", person),
+                    place,
+                    "approve " + waiting.digest().brief() + " because it is right"));
+        }
     }
 
     private static Watched watched(String release, Path folder, String name, Clock clock) throws IOException {

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
@@ -86,14 +87,18 @@ final class ReleasedStoreTest {
                 .hasSize(112)
                 .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(entry -> entry.notice() instanceof Notice.Broken);
-        try (var _ = ReleasedStore.served(folder, journal.store())) {
+        try (var engine = ReleasedStore.served(folder, journal.store())) {
             awaits(journal, "prod-eu", RunState.DONE);
+            for (var cluster : List.of("prod-us", "prod-ap")) {
+                assertThat(newest(journal, cluster).state()).isEqualTo(RunState.WAITING);
+                assertThat(newest(journal, cluster).votes())
+                        .as("approvals from before the start")
+                        .isEmpty();
+            }
+            ReleasedStore.approve(engine, newest(journal, "prod-us"));
             awaits(journal, "prod-us", RunState.DONE);
-            var waiting = newest(journal, "prod-ap");
-            assertThat(waiting.state()).isEqualTo(RunState.WAITING);
-            assertThat(waiting.votes()).hasSize(1);
         }
-        assertThat(newest(journal, "prod-us").votes()).extracting("person").containsExactly("bob", "carol");
+        assertThat(newest(journal, "prod-us").votes()).extracting("person").containsExactlyInAnyOrder("bob", "carol");
         assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
     }
 
