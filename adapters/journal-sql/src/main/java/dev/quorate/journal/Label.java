@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /// A row that says something about the past of the whole database, and when that was. It is not signed, because no rule
-/// depends on it: a forger can only make open runs halt, or silence a warning.
+/// depends on it: a forger can only make open runs end, or silence a warning.
 enum Label {
     /// This is a backup that no bot has accepted yet. By it a bot knows of a restore even on a new machine.
     BACKUP,

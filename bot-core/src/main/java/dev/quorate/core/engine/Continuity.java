@@ -7,6 +7,6 @@ public enum Continuity {
     UNBROKEN,
     /// Any other start. Plans wait and runs go on, but an approval of a waiting plan must be given again.
     UNKNOWN,
-    /// The record is known to be an older copy. Nothing in it goes on by itself.
+    /// The record is known to be an older copy. Its open plans and runs are ended as they are.
     WENT_BACK
 }

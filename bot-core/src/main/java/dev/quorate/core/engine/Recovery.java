@@ -4,6 +4,7 @@ import dev.quorate.core.approval.Permit;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Ruling;
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.notice.Card;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Progress;
@@ -51,21 +52,21 @@ final class Recovery {
         }
     }
 
-    /// What people said after the copy was made is lost, and so is what the run did afterwards.
+    /// What people said after the copy was made is lost, and so is what the run did afterwards. It is not left open for
+    /// a
+    /// person, because `abort` would undo steps of a repair that has long been finished.
     private void distrust(Progress found) {
-        var why = "My record is an older copy. It may lack a later denial, `stop` or step of this plan.";
-        if (found.touched()) {
-            var now = ledger.append(found.run(), foundAgain(found, AWAY));
-            needsPerson(
-                    now,
-                    why + " Say `diagnose` to see how the cluster is." + HaltedRunText.ofAbort(now),
-                    found.state() == RunState.NEEDS_PERSON ? found.choices() : List.of("retry", "abort"));
-        } else {
-            ledger.append(
-                    found.run(),
-                    new RunEvent.Closed(
-                            RunState.VOID, why + " Say `diagnose`, and ask again if the plan is still needed."));
-        }
+        ledger.append(
+                found.run(),
+                found.touched()
+                        ? new RunEvent.Closed(
+                                RunState.FAILED,
+                                Card.OLDER_COPY + " It may lack later steps of this run, so I neither continue nor undo"
+                                        + " it. Say `diagnose` to see how the cluster is.")
+                        : new RunEvent.Closed(
+                                RunState.VOID,
+                                Card.OLDER_COPY + " It may lack a later denial, `stop` or step of this plan. Say"
+                                        + " `diagnose`, and ask again if the plan is still needed."));
     }
 
     /// Resumes runs that are recorded as running but that nothing has executed since a write failed. Synchronized, so

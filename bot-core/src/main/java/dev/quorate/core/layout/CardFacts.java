@@ -46,6 +46,9 @@ record CardFacts(Card card) {
             return Line.of(Symbols.bar(standing, steps) + " " + (card.mark().isBack() ? "Undoing phase " : "Phase ")
                     + (phases.indexOf(phase) + 1) + " of " + phases.size() + ": " + phase.title());
         }
+        if (card.last().startsWith(Card.OLDER_COPY)) {
+            return Line.of("I cannot tell how much of the plan ran.");
+        }
         return Line.of(
                 switch (card.state()) {
                     case DONE -> Symbols.DONE + " All " + steps + " steps are done.";

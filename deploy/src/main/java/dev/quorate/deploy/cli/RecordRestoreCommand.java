@@ -32,7 +32,7 @@ record RecordRestoreCommand(Arguments given, Streams streams) implements Command
             var lines = new ArrayList<>(List.of("Restored " + backup.file() + ". It matches its hashes."));
             OpenStore.restore(store, new Restore(backup))
                     .ifPresent(aside -> lines.add("The store from before is in " + aside + "."));
-            lines.add("Plans that were open will be void, and runs that had changed something will wait for a person.");
+            lines.add("The bot will end the plans and runs that are open in it, and change nothing.");
             lines.add("Start the bot:  systemctl start quorate");
             return streams.print(lines);
         } catch (JournalException e) {

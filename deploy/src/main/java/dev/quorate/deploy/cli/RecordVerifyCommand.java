@@ -44,13 +44,18 @@ record RecordVerifyCommand(Arguments given, Streams streams) implements Command 
 
     private int ofBackup(Path file, Optional<Checkpoint> witness) {
         try (var journal = SqliteJournal.openForReading(file)) {
-            return told(
-                    file.toString(),
-                    verified(journal, witness),
-                    Backup.keyOf(file).isPresent() ? "" : ". It has no key beside it, so no signature was checked.");
+            return told(file.toString(), verified(journal, witness), doubts(file, journal));
         } catch (JournalException e) {
             return streams.failed(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static String doubts(Path file, SqlJournal copy) {
+        var doubts = (Backup.keyOf(file).isPresent() ? "" : " It has no key beside it, so no signature was checked.")
+                + (copy.backedUpAt().isPresent()
+                        ? ""
+                        : " `record backup` did not write it, so it may lack the newest runs.");
+        return doubts.isEmpty() ? "" : "." + doubts;
     }
 
     /// An older copy matches its hashes too.

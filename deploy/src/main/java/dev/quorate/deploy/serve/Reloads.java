@@ -11,12 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 
 /// What a process carries from one configuration to the next: how the last reload ended, and where the record ended.
 /// It calls nothing under its lock, so any thread may use it at any time.
 public final class Reloads {
     private static final Duration REMINDER = Duration.ofHours(1);
     private static final int LONGEST_CAUSE = 400;
+
+    /// `FILE:LINE`, and the key if there is one.
+    private static final Pattern PLACE_IN_FILE = Pattern.compile("[^:]+(:\\d+)++(?=: )(: [\\w.-]+(?=: ))?");
 
     /// Within this time no other bot can have led, taken a denial and been rolled back.
     private static final Duration AT_ONCE = Duration.ofSeconds(30);
@@ -97,8 +101,16 @@ public final class Reloads {
     synchronized Optional<String> warning() {
         return failure.map(last -> "My configuration was not reloaded at " + Utc.day(last.at())
                 + ". The people and rules from before still apply.\n"
-                + Escaped.cut(Escaped.line(last.causes().getFirst()), LONGEST_CAUSE)
+                + Escaped.cut(Escaped.line(forRooms(last.causes().getFirst())), LONGEST_CAUSE)
                 + "\nWhen that is fixed, run `systemctl reload quorate` on my host.");
+    }
+
+    /// A mistake in the file can quote its value, and that may be a token which was pasted in the place of a path.
+    private static String forRooms(String cause) {
+        var mistake = PLACE_IN_FILE.matcher(cause);
+        return mistake.lookingAt()
+                ? "The file has a mistake at " + mistake.group() + ". My log says what it is."
+                : cause;
     }
 
     /// Returns what the rooms have not heard yet: a failure, its hourly reminder, or that it is over.

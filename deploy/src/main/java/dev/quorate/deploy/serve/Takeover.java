@@ -34,8 +34,8 @@ final class Takeover implements AutoCloseable {
         if (lost.isPresent()) {
             LOG.warn("the record has gone back in time: {}", lost.get());
             engine.announce("My record has gone back in time. " + lost.get()
-                    + " Later runs and denials are missing from it. Plans that were open are void, and runs that had"
-                    + " changed something wait for a person.\nSay `status`, then `diagnose`.");
+                    + " Later runs and denials are missing from it. I end the plans and runs that are open in"
+                    + " it, and change nothing.\nSay `status`, then `diagnose`.");
             engine.recover(Continuity.WENT_BACK);
             journal.acceptOlderCopy(clock.now());
         } else {

@@ -128,7 +128,7 @@ final class ServingTest {
                             good.replace("chat.sock", "quorate.yaml/chat.sock"),
                             "I cannot open a socket",
                             good + "colour: red\n",
-                            "colour: unknown key")
+                            ": colour")
                     .entrySet()) {
                 folder.write(wrong.getKey());
                 assertThat(quorate(1, "reload", "--config", folder.file().toString()))

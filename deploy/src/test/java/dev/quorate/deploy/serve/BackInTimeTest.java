@@ -195,6 +195,9 @@ final class BackInTimeTest {
     @Test
     void the_files_of_the_database_put_back_are_noticed() throws Exception {
         var plan = putBack("mkdir copy && cp -a state/quorate.db* copy", "cp -a copy/* state");
+        assertThat(quorate("record", "verify", folder.resolve("copy/quorate.db").toString())
+                        .text())
+                .contains("may lack the newest runs");
 
         start();
 

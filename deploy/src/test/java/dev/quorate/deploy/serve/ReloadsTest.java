@@ -32,4 +32,15 @@ final class ReloadsTest {
         assertThat(reloads.news()).contains("My configuration is reloaded now.");
         assertThat(reloads.news()).isEmpty();
     }
+
+    @Test
+    void the_rooms_hear_where_a_mistake_is_and_not_its_value() {
+        var reloads = new Reloads(new SettableClock(Instant.EPOCH));
+
+        reloads.failed(List.of("/etc/q.yaml:9: chats.slack.bot-token-file: there is no file /etc/xoxb-1-secret"));
+
+        assertThat(reloads.news().orElseThrow())
+                .contains("/etc/q.yaml:9: chats.slack.bot-token-file.")
+                .doesNotContain("xoxb");
+    }
 }

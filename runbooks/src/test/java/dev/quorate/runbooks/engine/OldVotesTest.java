@@ -3,6 +3,9 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.engine.Continuity;
+import dev.quorate.core.layout.CardView;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunState;
@@ -34,6 +37,22 @@ final class OldVotesTest {
             assertThat(room.record()).noneMatch(RunEvent.Permitted.class::isInstance);
             room.reply("bob", "approve " + plan);
             room.awaits(RunState.DONE);
+        }
+    }
+
+    @Test
+    void the_card_of_a_plan_in_an_older_copy_does_not_say_that_nothing_was_changed() throws Exception {
+        try (var room = new OutboxBot()) {
+            approvedByOneOfTwo(room);
+            room.dies();
+
+            room.returns(Continuity.WENT_BACK);
+
+            var shown = room.await(
+                    entry -> entry.notice() instanceof Notice.CardShown(var card) && card.state() == RunState.VOID);
+            assertThat(CardView.whole(((Notice.CardShown) shown).card()).text())
+                    .contains("I cannot tell how much")
+                    .doesNotContain("Nothing was changed");
         }
     }
 
