@@ -7,7 +7,7 @@ import java.util.Optional;
 /// A member that a defragmentation blocks, whoever has started it, or one that cannot be told from such a member. It
 /// answers no call of etcd's API, not even Status. It still serves its metrics, and it still votes.
 public record BlockedMember(Member member, boolean certain) {
-    /// Needs the members' metrics in the look. Without them, a member that lives and is silent counts as blocked.
+    /// Needs the members' metrics in the look. A voter that lives and is silent counts as blocked.
     public static List<BlockedMember> in(ClusterState seen, ClusterHealth.Clear health) {
         return health.members().stream()
                 .flatMap(member -> of(seen, member).stream())
@@ -27,10 +27,11 @@ public record BlockedMember(Member member, boolean certain) {
         var view = seen.answeringAs(member.id())
                 .<EndpointView>map(answered -> answered)
                 .or(() -> silent(seen, member));
-        var flag = view.flatMap(found -> flag(seen, found.endpoint()));
-        if (flag.isPresent()) {
-            return Optional.of(new BlockedMember(member, true)).filter(_ -> flag.get());
+        if (view.flatMap(found -> flag(seen, found.endpoint())).orElse(false)) {
+            return Optional.of(new BlockedMember(member, true));
         }
+        // A flag at 0 proves nothing. Who repeats `etcdctl defrag` after its timeout queues a second one, and the end
+        // of the first clears the flag.
         var mayBe = member.started()
                 && member.voter()
                 && view.filter(EndpointView.Answered.class::isInstance).isEmpty()
@@ -56,12 +57,13 @@ public record BlockedMember(Member member, boolean certain) {
                 .map(value -> value > 0);
     }
 
-    /// Whether another member is connected to it; empty if none tells.
+    /// Whether another member is connected to it; empty if none tells. etcd lists only the peers that it has met since
+    /// its start.
     private static Optional<Boolean> hasPeers(ClusterState seen, Member member) {
         return seen.exam().endpoints().values().stream()
                 .flatMap(vitals -> vitals.latest().stream())
-                .flatMap(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).stream())
-                .map(active -> active > 0)
+                .filter(sample -> sample.has(Metric.ACTIVE_PEERS))
+                .map(sample -> sample.of(Metric.ACTIVE_PEERS, member.id()).orElse(0L) > 0)
                 .reduce(Boolean::logicalOr);
     }
 

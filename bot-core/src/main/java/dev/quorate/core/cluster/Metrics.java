@@ -73,6 +73,10 @@ public record Metrics(Instant at, Map<Series, Double> values) {
                 .map(Math::round);
     }
 
+    boolean has(Metric metric) {
+        return values.keySet().stream().anyMatch(series -> series.metric() == metric);
+    }
+
     public Optional<Instant> started() {
         return of(Metric.STARTED).map(Instant::ofEpochSecond);
     }

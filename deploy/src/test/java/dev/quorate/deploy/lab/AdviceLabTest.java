@@ -161,7 +161,10 @@ final class AdviceLabTest {
         losesDisk(2);
         try (var bot = LabBot.ofTheLab()) {
             awaits(bot, "NOSPACE");
-            assertThat(follows(bot, "replace member 10.0.1.2")).contains("alarm disarm");
+            assertThat(outcome(bot, "replace member 10.0.1.2").only("refusal").toString())
+                    .contains("`free space`");
+            assertThat(follows(bot, "free space")).isEmpty();
+            assertThat(follows(bot, "replace member 10.0.1.2")).isEmpty();
             isWhole(bot);
         }
     }
