@@ -118,7 +118,8 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
     }
 
     /// Foretells for how long the member is blocked while it copies this much. Its own earlier defragmentations count
-    /// where they were slower than an ordinary disk.
+    /// where they were slower than an ordinary disk, and without any those of the others. So a run learns from its first
+    /// member that the probe would kill the second.
     public Duration pauseFor(long bytes) {
         var keys = metric(Metric.KEYS).orElse(0L);
         var history =
@@ -127,10 +128,19 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
         // A restore may let revisions jump, so their number alone proves no entries.
         var revisions = Math.min(bytes / 64, Math.max(keys, Math.round((keys + history) * share)));
         var usual = AT_LEAST.toMillis() + 1000 * bytes / BYTES_A_SECOND + 1000 * revisions / REVISIONS_A_SECOND;
-        var earlier = 1000
-                * metric(Metric.DEFRAG_SECONDS).orElse(0L)
-                / Math.max(1, metric(Metric.DEFRAGS).orElse(1L));
+        var earlier = vitals().latest()
+                .flatMap(MemberDatabase::meanMillis)
+                .or(() -> seen.exam().endpoints().values().stream()
+                        .flatMap(other -> other.latest().flatMap(MemberDatabase::meanMillis).stream())
+                        .max(Long::compare))
+                .orElse(0L);
         return Duration.ofMillis(Math.clamp(earlier, usual, SLOWEST * usual));
+    }
+
+    private static Optional<Long> meanMillis(Metrics sample) {
+        return sample.of(Metric.DEFRAGS)
+                .filter(count -> count > 0)
+                .map(count -> 1000 * sample.of(Metric.DEFRAG_SECONDS).orElse(0L) / count);
     }
 
     /// Whether kubelet may kill it during a pause this long. A foretold pause can be off by a factor of two. Where
