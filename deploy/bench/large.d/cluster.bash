@@ -6,11 +6,15 @@ victim=10.0.1.2
 survivors=(10.0.1.1 10.0.1.3)
 
 begin_large() { # MEGABYTES
+  prepare_large "$1"
+  fill_cluster "$1"
+  start_bot
+}
+
+prepare_large() { # MEGABYTES
   prepare_trials 3 --etcd "$version" --disk "$(($1 * 2 / 1000 + 4))G"
   programs=$(dirname "$("$root/deploy/tools/etcd-binary" etcd "$version")")
   (cd "$root/deploy/bench/large.d/load" && go build -buildvcs=false -o "$work/load") || stop 2 "Go could not build deploy/bench/large.d/load, see above."
-  fill_cluster "$1"
-  start_bot
 }
 
 ctl() { "$programs/etcdctl" --command-timeout=30m --endpoints "http://$1:2379" "${@:2}"; } # HOST ARGUMENT...
@@ -26,24 +30,32 @@ patiently() { # COMMAND...: retries until it succeeds, for at most half an hour
 initial_cluster() { echo node{1=http://10.0.1.1,2=http://10.0.1.2,3=http://10.0.1.3}:2380 | tr ' ' ,; }
 
 fill_cluster() { # MEGABYTES
-  local host
+  make_database "$1"
+  restore_cluster
+  rm "$work/large.db"
+}
+
+make_database() { # MEGABYTES
   ctl 10.0.1.1 snapshot save "$work/large.db" >/dev/null 2>&1
   # Without its checksum a snapshot is a plain database.
   truncate --size=-32 "$work/large.db"
   "$work/load" fill "$work/large.db" "$1"
+}
+
+restore_cluster() { # FLAG... of etcdutl
+  local host
   deploy_lab break all kill >/dev/null
-  for host in 1 2 3; do restore_member "$host"; done
-  rm "$work/large.db"
+  for host in 1 2 3; do restore_member "$host" "$@"; done
   sync
   for host in 1 2 3; do on "10.0.1.$host" sudo systemctl start --no-block etcd2; done
   for host in 1 2 3; do patiently is_healthy "10.0.1.$host"; done
 }
 
-restore_member() { # NUMBER
+restore_member() { # NUMBER [FLAG...]
   local tree=$lab/node$1/root
   rm -r "$tree/var/lib/etcd2/member"
   "$programs/etcdutl" snapshot restore "$work/large.db" --skip-hash-check --data-dir "$tree/var/lib/etcd2" --name "node$1" \
-    --initial-cluster "$(initial_cluster)" --initial-advertise-peer-urls "http://10.0.1.$1:2380" >"$work/said" 2>&1 \
+    --initial-cluster "$(initial_cluster)" --initial-advertise-peer-urls "http://10.0.1.$1:2380" "${@:2}" >"$work/said" 2>&1 \
     || stop 1 "etcdutl could not restore: $(tail -n 1 "$work/said")"
   printf '[Service]\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=%d\n' $((16 << 30)) >"$tree/etc/systemd/system/etcd2.service.d/30-quota.conf"
   on "10.0.1.$1" 'sudo chown -R etcd: /var/lib/etcd2 && sudo systemctl daemon-reload'

@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"go.etcd.io/bbolt"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -35,6 +36,34 @@ func fill(path string, bytes int64) error {
 		if err != nil {
 			return err
 		}
+	}
+	return db.Close()
+}
+
+// Does what a compaction does.
+func halve(path string) error {
+	db, err := bbolt.Open(path, 0o600, &bbolt.Options{NoSync: true})
+	if err != nil {
+		return err
+	}
+	err = db.Update(func(tx *bbolt.Tx) error {
+		keys := tx.Bucket([]byte("key"))
+		older := make([][]byte, keys.Stats().KeyN/2)
+		cursor := keys.Cursor()
+		key, _ := cursor.First()
+		for at := range older {
+			older[at] = slices.Clone(key)
+			key, _ = cursor.Next()
+		}
+		for _, key := range older {
+			if err := keys.Delete(key); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
 	}
 	return db.Close()
 }

@@ -1,6 +1,8 @@
 // Load for the trials with large databases.
 //
 //	load fill SNAPSHOT MEGABYTES   adds keys to a snapshot until it has that size
+//	load halve SNAPSHOT            deletes the older half of its changes, which leaves their pages free
+//	load stalls ENDPOINT...        runs four kinds of client until its input ends, then prints how each has stalled
 //	load write ENDPOINT            writes until its input ends, then prints the longest pause in ms and the count of writes
 package main
 
@@ -24,7 +26,13 @@ func main() {
 	case len(os.Args) == 3 && os.Args[1] == "write":
 		pause, writes := write(os.Args[2])
 		fmt.Println(pause.Milliseconds(), writes)
+	case len(os.Args) == 3 && os.Args[1] == "halve":
+		if err := halve(os.Args[2]); err != nil {
+			log.Fatal(err)
+		}
+	case len(os.Args) > 2 && os.Args[1] == "stalls":
+		stalls(os.Args[2:])
 	default:
-		log.Fatal("usage: load fill SNAPSHOT MEGABYTES, or load write ENDPOINT")
+		log.Fatal("usage: load fill SNAPSHOT MEGABYTES, load halve SNAPSHOT, load stalls ENDPOINT..., or load write ENDPOINT")
 	}
 }
