@@ -13,6 +13,23 @@ break_by_long_defrag() {
   say "etcd on $(name_of "$1") is defragmenting, and will be for two minutes"
 }
 
+break_by_slow_defrag() {
+  delay_calls "$1" /^rename delay_enter=15000000
+  say "a defragmentation of etcd on $(name_of "$1") now takes 15 s more"
+}
+
+break_by_free_pages() {
+  local key revision
+  for key in {1..6}; do put_large "$1" "lab/kept/$key" 1000000; done
+  put_large "$1" lab/pages 1000000 32
+  revision=$(call_member "$1" kv/deleterange "{\"key\":\"$(printf lab/pages | base64)\"}" | sed -n 's/.*"revision": *"\([0-9]*\)".*/\1/p')
+  # The clients of --load may have compacted further already.
+  call_member "$1" kv/compaction "{\"revision\":$revision,\"physical\":true}" 20 >/dev/null || true
+  # etcd 3.4 counts the pages as free only after its next write.
+  put_large "$1" lab/pages 1
+  say "wrote 38 MB through $(name_of "$1"), then deleted and compacted 32 of them"
+}
+
 delay_calls() { # HOST CALL HOW
   local pid
   command -v strace >/dev/null || fail "This fault needs strace."
