@@ -34,7 +34,9 @@ final class SpaceCallsTest {
     private GrpcEtcd as(EtcdAccess.Login login) {
         return new GrpcEtcd(
                 new EtcdAccess(
-                        Optional.empty(), Optional.of(login), cluster.directory().resolve("snapshots")),
+                        Optional.empty(),
+                        Optional.of(login),
+                        cluster.directory().resolve("snapshots")),
                 new WallClock());
     }
 

@@ -118,8 +118,8 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
     }
 
     /// Foretells for how long the member is blocked while it copies this much. Its own earlier defragmentations count
-    /// where they were slower than an ordinary disk, and without any those of the others. So a run learns from its first
-    /// member that the probe would kill the second.
+    /// where they were slower than an ordinary disk, and without any those of the others. So a run learns from its
+    /// first member that the probe would kill the second.
     public Duration pauseFor(long bytes) {
         var keys = metric(Metric.KEYS).orElse(0L);
         var history =

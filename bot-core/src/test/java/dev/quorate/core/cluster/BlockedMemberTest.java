@@ -12,7 +12,8 @@ final class BlockedMemberTest {
     private static final String MAYBE = "10.0.1.3 does not answer me, and may be defragmenting";
 
     private static String peer(int number, int active) {
-        return "etcd_network_active_peers{Local=\"1\",Remote=\"" + Scene.id(number).hex() + "\"} " + active + "\n";
+        return "etcd_network_active_peers{Local=\"1\",Remote=\""
+                + Scene.id(number).hex() + "\"} " + active + "\n";
     }
 
     private static List<String> blocked(Map<Integer, String> metrics) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class MemberDatabaseTest {
-    /// Foretells the pause of 10.0.1.2 for one GiB. Each member in `earlier` has defragmented once, for so many seconds.
+    /// The pause of 10.0.1.2 for one GiB. Each member in `earlier` has defragmented once, for so many seconds.
     private static Duration pause(Map<Integer, Integer> earlier) {
         var vitals = new HashMap<Url, Vitals>();
         earlier.forEach((number, seconds) -> {
