@@ -1,6 +1,7 @@
 package dev.quorate.deploy.config;
 
 import dev.quorate.deploy.yaml.InvalidValue;
+import dev.quorate.deploy.yaml.KubeletVolume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ final class WritePermissions {
 
     private void refuseFolder(Path folder) throws IOException {
         var mode = mode(folder);
-        if ((mode & EVERYBODY_WRITES) != 0 && (mode & STICKY) == 0) {
+        if ((mode & EVERYBODY_WRITES) != 0 && (mode & STICKY) == 0 && !KubeletVolume.isReadOnly(folder)) {
             throw new InvalidValue(file + ": anybody can write to the folder " + folder
                     + ", and so replace this file and become an approver; run chmod o-w " + folder);
         }

@@ -11,13 +11,16 @@ import java.util.function.Function;
 /// it prints its path.
 ///
 /// Credentials from systemd (below CREDENTIALS_DIRECTORY) skip the owner and mode checks. systemd protects them with
-/// an access list, which looks like a group-readable mode.
+/// an access list, which looks like a group-readable mode. A file in a [KubeletVolume] belongs to root, so there the
+/// pod's group may read it.
 public record SecretFile(Path path) {
     /// The user of the package's service. Root may check a configuration whose secrets this user owns.
     public static final String SERVICE_USER = "quorate";
 
     private static final int GROUP_AND_OTHERS_READ = 0044;
+    private static final int OTHERS = 0007;
     private static final int LONGEST = 64 * 1024;
+    private static final String POD_ADVICE = "; give the volume `defaultMode: 0440`, and the pod an `fsGroup`";
 
     /// Stands for a file with a mistake, until the configuration is refused.
     private static final Path NONE = Path.of("/dev/null");
@@ -54,7 +57,8 @@ public record SecretFile(Path path) {
             throw field.wrong(path + " is not a file; name a file");
         }
         if (!Files.isReadable(path)) {
-            throw field.wrong(path + " is not readable for " + ourName() + ownerAdvice());
+            throw field.wrong(path + " is not readable for " + ourName()
+                    + (KubeletVolume.holds(path) ? POD_ADVICE : ownerAdvice()));
         }
         if (path.toFile().length() == 0) {
             throw field.wrong(path + " is empty; put the key or secret into it");
@@ -75,6 +79,12 @@ public record SecretFile(Path path) {
     private static void requirePrivate(YamlField field, Path path) {
         try {
             var mode = (int) Files.getAttribute(path, "unix:mode");
+            if (KubeletVolume.holds(path)) {
+                if ((mode & OTHERS) != 0) {
+                    throw field.wrong("every user of the pod can read " + path + POD_ADVICE);
+                }
+                return;
+            }
             if ((mode & GROUP_AND_OTHERS_READ) != 0) {
                 throw field.wrong("group or others can read " + path + "; run chmod 600 " + path);
             }
@@ -96,7 +106,7 @@ public record SecretFile(Path path) {
         return System.getProperty("user.name");
     }
 
-    private static Object ourselves() throws IOException {
+    static Object ourselves() throws IOException {
         return Files.getAttribute(Path.of("/proc/self"), "unix:uid");
     }
 
