@@ -1,5 +1,8 @@
 # shellcheck shell=bash
-# The layout of a package. The tarball has bin, lib and share; the .deb has them under /usr. Sourced by deploy/packaging/package.
+# The layout of a package. The tarball has bin, lib and share; the .deb and the RPM have them under /usr. Sourced by deploy/packaging/package.
+
+summary='chat bot that repairs etcd, with the approval of a second person'
+description='Plans a repair from what it sees, runs it once approved, and keeps a record.'
 
 lay_program() {
   install -D --mode=644 --target-directory="$tree/lib/quorate/jars" "$root"/deploy/target/lib/*.jar
@@ -10,6 +13,21 @@ lay_program() {
 }
 
 put() { install -D --mode=644 /dev/stdin "$1"; } # FILE
+
+unit_for() { # FOLDER of the launcher
+  sed -e '1,/^\[Unit\]/{/^#/d}' -e "s,/opt/quorate/deploy/,$1/," -e 's/^Group=.*/Group=quorate/' "$root/deploy/quorate.service"
+}
+
+# systemd replaces %Y with the real folder of the unit, so this one works wherever the tarball is unpacked.
+lay_service() {
+  local doc=$tree/share/doc/quorate
+  {
+    printf '# %s\n' 'Starts the Quorate that is beside this file. Link it, do not copy it: see share/doc/quorate/docs/start/places.md.'
+    unit_for %Y | sed 's/^ProtectHome=.*/# Of the home folders it sees only its own program.\nProtectHome=tmpfs\nBindReadOnlyPaths=%Y/'
+  } | put "$tree/lib/quorate/quorate.service"
+  echo 'u quorate - "Quorate" /var/lib/quorate' | put "$tree/lib/sysusers.d/quorate.conf"
+  ln -sf ../../../lib/quorate/quorate.service "$doc/quorate.service"
+}
 
 lay_manuals() {
   "$root/deploy/quorate" manual | gzip --no-name | put "$tree/share/man/man1/quorate.1.gz"
@@ -27,6 +45,7 @@ lay_pages() { # FOLDER
   # Earlier packages had these two at the top.
   cp "$1"/deploy/* "$1/"
   install -D --mode=644 --target-directory="$1/deploy/monitoring" "$root"/deploy/monitoring/{quorate.rules.yaml,grafana-dashboard.json}
+  cp "$root/deploy/kubernetes.yaml" "$1/deploy/"
 }
 
 # The bill of materials has the name and text of each library's license. Notices come from the libraries' jars.
@@ -34,6 +53,8 @@ lay_licenses() {
   local doc=$tree/share/doc/quorate java
   cp "$root/LICENSE" "$doc/copyright"
   "$jdk/bin/java" "$root/deploy/packaging/package.d/Notices.java" "$tree"/lib/quorate/jars/*.jar >"$doc/THIRD-PARTY-NOTICES"
+  # JMustache's license asks for this line, which its jar lacks.
+  printf '\n==== jmustache\n%s\n' 'Copyright (c) 2010, Michael Bayne. Under the BSD license with three clauses; see sbom.cdx.json.' >>"$doc/THIRD-PARTY-NOTICES"
   cp "$root/bot-core/src/main/resources/dev/quorate/core/picture/glyphs-license.txt" "$doc/license-of-inter"
   # Trove uses this license, but neither its jar nor its POM has the text.
   [[ ! -f /usr/share/common-licenses/LGPL-2.1 ]] || cp /usr/share/common-licenses/LGPL-2.1 "$doc/"
@@ -43,13 +64,19 @@ lay_licenses() {
   sed "/^  \"components\" *: *\[/s/\[/[ $java/" "$root/deploy/target/bom.json" >"$doc/sbom.cdx.json"
 }
 
-lay_deb() { # FOLDER
-  mkdir -p "$1/DEBIAN"
+# What the .deb and the RPM install.
+lay_system() { # FOLDER
+  mkdir -p "$1"
   cp -a "$tree" "$1/usr"
-  sed -e '1,/^\[Unit\]/{/^#/d}' -e 's,/opt/quorate/deploy/,/usr/bin/,' -e 's/^Group=.*/Group=quorate/' "$root/deploy/quorate.service" \
-    | put "$1/usr/lib/systemd/system/quorate.service"
+  rm "$1/usr/lib/quorate/quorate.service"
+  unit_for /usr/bin | put "$1/usr/lib/systemd/system/quorate.service"
+  ln -sf ../../../lib/systemd/system/quorate.service "$1/usr/share/doc/quorate/"
   printf '# %s\n' 'The configuration of Quorate; `sudo quorate init` fills it in. After a change: sudo systemctl reload quorate' \
     'Every key is explained in /usr/share/doc/quorate/docs/reference/configuration.md.' | put "$1/etc/quorate/quorate.yaml"
+}
+
+pack_deb() { # FOLDER, as lay_system makes it
+  mkdir "$1/DEBIAN"
   install "$root"/deploy/packaging/package.d/{preinst,postinst,prerm,postrm} "$1/DEBIAN/"
   echo /etc/quorate/quorate.yaml >"$1/DEBIAN/conffiles"
   cat >"$1/DEBIAN/control" <<CONTROL
@@ -62,9 +89,16 @@ Priority: optional
 Installed-Size: $(find "$1/usr" -type f -printf '%s\n' | awk '{ sum += $1 } END { print int(sum / 1024) }')
 Depends: libc6 (>= $(needed_glibc)), libstdc++6, zlib1g, passwd
 Recommends: openssh-client
-Description: chat bot that repairs etcd, with the approval of a second person
- Plans a repair from what it sees, runs it once approved, and keeps a record.
+Description: $summary
+ $description
 CONTROL
+  settle "$1"
+  dpkg-deb --root-owner-group -Zgzip -z6 --build "$1" "$out/quorate_${version}_$arch.deb" >/dev/null
+}
+
+pack_tarball() {
+  tar --create --sort=name --owner=0 --group=0 --numeric-owner --format=gnu --directory="$work" "quorate-$version" \
+    | gzip --no-name >"$out/quorate-$version-linux-$arch.tar.gz"
 }
 
 # Sets times and modes that do not depend on the checkout.

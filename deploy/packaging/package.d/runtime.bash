@@ -26,6 +26,15 @@ make_runtime() { # FOLDER
   [[ $arch != "$native" ]] || "$1/bin/java" -Xshare:dump -XX:+UseG1GC -Xmx128m -Xms128m >/dev/null
 }
 
+# Saves the classes of classes.txt parsed and verified, so that already the first command starts quickly. The list is
+# fixed, because a run loads slightly different classes each time, and the bytes must not vary. Java notes the sizes and
+# times of the jars, and finds them under any other prefix too.
+archive_classes() { # FOLDER with the runtime and the settled jars
+  (cd "$1" && runtime/bin/java -Xshare:dump -XX:+UseG1GC -Xmx128m -Xms128m -XX:SharedArchiveFile=classes.jsa \
+    -XX:SharedClassListFile="$root/deploy/packaging/classes.txt" -cp ./jars/deploy-*.jar) >"$work/said" 2>&1 \
+    || stop 1 "the classes were not archived: $(tail "$work/said")"
+}
+
 # Verifies the download with Debian's signature. This apt changes nothing on the machine.
 fetch_debian_jdk() {
   [[ ! -d $tools/jmods-$arch ]] || return 0
@@ -49,6 +58,7 @@ pack_image_base() { # FILE
     | grep -oE '[[:space:]]/(usr/)?lib[^ ]+' | sort -u | while read -r program; do install -D "$program" "$base$program"; done
   mkdir -p "$base"/{etc/quorate,tmp,var/lib/quorate,run/quorate}
   printf '%s\n' 'root:x:0:0::/:/bin/sh' 'quorate:x:65532:65532::/var/lib/quorate:/bin/sh' >"$base/etc/passwd"
+  printf '%s\n' 'root:x:0:' 'quorate:x:65532:' >"$base/etc/group"
   settle "$base"
   tar --create --sort=name --owner=0 --group=0 --numeric-owner --exclude={tmp,var,run} --file="$1" --directory="$base" .
   tar --append --owner=65532 --group=65532 --numeric-owner --file="$1" --directory="$base" tmp var/lib/quorate run/quorate

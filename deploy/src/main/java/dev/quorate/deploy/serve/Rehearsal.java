@@ -29,7 +29,9 @@ import java.util.Set;
 /// Runs a replacement from the ask to the closing summary, with an in-memory cluster and clock and its own record. A
 /// warm JVM needs milliseconds for it. The first time takes a second, which no user should have to wait for.
 record Rehearsal(Path record) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /// Long, because a bot with little processor time needs tens of seconds for the first one.
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
     private static final Place PLACE = new Place("console:rehearsal", "t1");
     private static final Account ASKER = new Account("unix", "asker");
     private static final Account APPROVER = new Account("unix", "approver");

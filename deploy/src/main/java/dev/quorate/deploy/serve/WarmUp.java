@@ -62,6 +62,8 @@ final class WarmUp implements AutoCloseable {
                 engine.lookAtEndpoints();
                 Thread.sleep(BETWEEN);
             }
+            // An idle bot collects too rarely to give back what the start and the rehearsals needed.
+            System.gc();
             LOG.info("warm after {} ms", (System.nanoTime() - start) / 1_000_000);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,22 @@ final class LaunchScriptTest {
         Files.writeString(temporary.resolve("deploy/target/lib/deploy-0.1.0.jar"), "rebuilt");
         assertThat(archive(run(environment, "chat"))).isNotEqualTo(first);
         assertThat(first).doesNotExist();
+    }
+
+    @Test
+    void the_classes_that_a_package_brings_are_used_while_its_jars_have_their_time()
+            throws IOException, InterruptedException {
+        java("deploy/runtime", "25.0.3");
+        var jar = temporary.resolve("deploy/target/lib/deploy-0.1.0.jar");
+        var brought = Files.createFile(temporary.resolve("deploy/classes.jsa"));
+        Files.setLastModifiedTime(brought, Files.getLastModifiedTime(jar));
+
+        assertThat(run(Map.of(), "init").said()).contains("-XX:SharedArchiveFile=" + brought + " ");
+        assertThat(run(Map.of(), "health").said()).contains("File=" + brought + ":" + temporary.resolve("cache"));
+        assertThat(run(Map.of(), "serve").said()).doesNotContain("SharedArchive");
+
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
+        assertThat(run(Map.of(), "health").said()).contains("File=" + temporary.resolve("cache"));
     }
 
     private static Path archive(ScriptResult ended) {
