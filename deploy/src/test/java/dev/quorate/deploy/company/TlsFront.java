@@ -1,7 +1,5 @@
 package dev.quorate.deploy.company;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -18,7 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/// Puts TLS before servers on loopback, with a certificate for `localhost` from a private authority.
+/// Puts TLS before servers on loopback, with a certificate for `localhost` and `chat.corp.test` from a private
+/// authority.
 final class TlsFront implements AutoCloseable {
     final Path authority;
     /// The addresses that connections came from.
@@ -32,14 +31,16 @@ final class TlsFront implements AutoCloseable {
             new() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 "$@"; }
             new -subj '/CN=Example Corp Root' -keyout company.key -out company.pem
             new -subj /CN=chat -CA company.pem -CAkey company.key -keyout chat.key -out chat.pem \\
-              -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:localhost
+              -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:localhost,DNS:chat.corp.test
             openssl pkcs12 -export -in chat.pem -inkey chat.key -passout pass:chat -out chat.p12
             """)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
         var said = String.join("\n", openssl.inputReader().readAllLines());
-        assertThat(openssl.waitFor()).as(said).isZero();
+        if (openssl.waitFor() != 0) {
+            throw new IOException(said);
+        }
         authority = folder.resolve("company.pem");
         var password = "chat".toCharArray();
         var keys = KeyManagerFactory.getInstance("PKIX");

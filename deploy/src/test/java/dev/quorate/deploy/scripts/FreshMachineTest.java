@@ -40,6 +40,7 @@ final class FreshMachineTest {
         program("bin/shellcheck", "exit 0");
         program("bin/go", "exit 0");
         program("bin/jq", "exit 0");
+        program("bin/rpmbuild", "exit 0");
         program("bin/tinyproxy", "exit 0");
         program("bin/gofmt", "exit 0");
         Files.createDirectories(temporary.resolve("deploy/bench/large.d/load"));
@@ -102,11 +103,12 @@ final class FreshMachineTest {
 
     @Test
     void all_leaves_out_nothing() throws IOException, InterruptedException {
+        program("deploy/testbed/places", "exit 0");
         assertThat(test("all").said())
                 .containsPattern("-Plab .* -Dtest.excludedGroups= ")
                 .contains("-Plong", "deploy/testbed/diagnoses")
                 .doesNotContain("LEFT OUT")
-                .endsWith("\n9 passed, 0 failed\n");
+                .endsWith("\n10 passed, 0 failed\n");
     }
 
     @Test
