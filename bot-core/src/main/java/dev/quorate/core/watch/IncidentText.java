@@ -68,7 +68,7 @@ final class IncidentText {
     /// Equal for two reports that differ only in their evidence and figures, which is worth no edit.
     static String gist(Incident incident, Report report) {
         var causes = report.findings().stream()
-                .filter(Finding::matters)
+                .filter(finding -> finding.matters() || Troubles.counts(finding))
                 .map(finding -> finding.code().id() + "/" + finding.subject().word())
                 .sorted()
                 .toList();

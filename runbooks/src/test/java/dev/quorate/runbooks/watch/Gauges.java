@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.watch;
 
+import dev.quorate.core.cluster.Credentials;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
@@ -27,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Gauges implements EtcdPort {
 
     volatile boolean cutOff;
+volatile Credentials credentials = Credentials.NONE;
     final AtomicLong dbBytes = new AtomicLong(1 << 20);
     final Set<String> defragmenting = ConcurrentHashMap.newKeySet();
     final Set<String> slowDisks = ConcurrentHashMap.newKeySet();
@@ -88,7 +90,7 @@ final class Gauges implements EtcdPort {
                 series(Metric.DEFRAGMENTING, Double.POSITIVE_INFINITY),
                 defragmenting.contains(endpoint.host()) ? 1.0 : 0.0);
         return new Vitals(
-                real.credentials(), real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)));
+                credentials, real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)));
     }
 
     private static Metrics.Series series(Metric metric, double upTo) {
