@@ -35,6 +35,11 @@ record HostTrial(Redaction redaction, String walDirectory) {
         if (answer instanceof Answer.Exited exited) {
             results.putAll(read(exited.out(), sent));
         }
+        // A shell cannot read etcd's log.
+        results.replaceAll((probe, result) ->
+                probe instanceof Probe.WithoutV2(_, var directory) && result instanceof Probe.Result.Met
+                        ? new Logs(redaction, walDirectory).withoutV2(link, directory, deadline)
+                        : result);
         return results;
     }
 
@@ -112,7 +117,9 @@ record HostTrial(Redaction redaction, String walDirectory) {
                         key);
             case Probe.SettingsFiles(_, var unit) -> provided(ScriptArguments.isUnit(unit), "settings", unit);
             case Probe.Image(_, var engine, var image) ->
-                provided(ScriptArguments.isImage(engine + " " + image), "image", engine, image);
+                provided(ScriptArguments.isImage(engine, image), "image", engine, image);
+            case Probe.Kubelet(_, var unit) -> provided(ScriptArguments.isUnit(unit), "kubelet", unit);
+            case Probe.WithoutV2(_, var path) -> provided(ScriptArguments.isPath(path), "without_v2", path);
             case Probe.Flags(_, var program, var words, var variables) ->
                 provided(
                         ScriptArguments.isEtcd(program)

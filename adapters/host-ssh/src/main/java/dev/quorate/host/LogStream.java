@@ -30,6 +30,7 @@ final class LogStream implements StreamDrainer.Condition {
     private Optional<WalTail> tail = Optional.empty();
 
     private final CommittedEntries entries;
+    private final V2Entries v2 = new V2Entries();
 
     LogStream() {
         this(CommittedEntries.writes());
@@ -49,6 +50,10 @@ final class LogStream implements StreamDrainer.Condition {
     /// Returns the tail only if the end of the log was found.
     Optional<WalTail> tail() {
         return reading.filter(WalEnd.Found.class::isInstance).flatMap(_ -> tail);
+    }
+
+    boolean replaysV2() {
+        return v2.areReplayed();
     }
 
     /// Returns the script's input.
@@ -115,7 +120,10 @@ final class LogStream implements StreamDrainer.Condition {
         try {
             // Not closed, because that would close the channel's stream before the rest of it is read.
             var log = new BufferedInputStream(new GZIPInputStream(packed, BUFFER), BUFFER);
-            var found = WalEnd.read(log, files, end -> tail = Optional.of(end), entries::note);
+            var found = WalEnd.read(log, files, end -> tail = Optional.of(end), record -> {
+                entries.note(record);
+                v2.note(record);
+            });
             var more = log.transferTo(OutputStream.nullOutputStream());
             return found instanceof WalEnd.Found && more > 0 ? Optional.empty() : Optional.of(found);
         } catch (EOFException | ZipException e) {

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView.Obstacle;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.LogRead.Damaged;
 import dev.quorate.core.port.LogRead.NotRead;
@@ -67,6 +68,20 @@ final class Logs {
         return link.run(command.withLogIn(walDirectory), stream, deadline) instanceof Answer.Exited
                 ? stream.has(entry)
                 : Shared.UNKNOWN;
+    }
+
+    /// Reads all that the next start would apply again, and finds what etcd 3.6 cannot apply.
+    Probe.Result withoutV2(SshConnection link, String directory, Deadline deadline) {
+        var stream = new LogStream();
+        var command = Command.asked(stream.questions(), Script.LOG_END, directory, "1", "any", "replayed");
+        if (!(link.run(command.withLogIn(walDirectory), stream, deadline) instanceof Answer.Exited)
+                || stream.tail().isEmpty()) {
+            return new Probe.Result.Untried(
+                    "I did not get through its log, so run `etcdutl check v2store` of 3.5 there");
+        }
+        return stream.replaysV2()
+                ? new Probe.Result.Unmet("its log has requests of the v2 API, and the installed 3.6 panics at them")
+                : new Probe.Result.Met();
     }
 
     /// Reads a database without its log. Returns empty if it is missing, damaged or out of reach.

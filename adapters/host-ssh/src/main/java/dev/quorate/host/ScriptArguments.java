@@ -12,7 +12,7 @@ final class ScriptArguments {
     private static final int LONGEST_UNIT = 200;
     private static final int LONGEST_PATH = 1000;
     private static final int MOST_FLAG_CHARACTERS = 16_000;
-    private static final String IMAGE = "(docker|podman) \\w[\\w./:@-]{0,400}";
+    private static final String IMAGE = "\\w[\\w./:@-]{0,400}";
 
     private ScriptArguments() {}
 
@@ -43,20 +43,20 @@ final class ScriptArguments {
                 "(/usr/bin/|/usr/local/bin/|/opt/bin/|(ctr|docker|podman):\\w[\\w./:@-]{0,400}#)?etcd(ctl|utl)");
     }
 
-    /// Accepts an engine and the name of an image, with a blank between them.
-    static boolean isImage(String text) {
-        return text.matches(IMAGE);
+    static boolean isImage(String engine, String image) {
+        return engine.matches("ctr|docker|podman") && image.matches(IMAGE);
     }
 
     /// Accepts a path of etcd on the host, or an image and etcd's name in it.
     static boolean isEtcd(String text) {
-        return text.matches("(" + IMAGE + " ([\\w./-]{0,200}/)?|/([\\w./@:+-]{0,900}/)?)etcd2?");
+        return text.matches("((docker|podman) " + IMAGE + " ([\\w./-]{0,200}/)?|/([\\w./@:+-]{0,900}/)?)etcd2?");
     }
 
-    /// Accepts words for an etcd that is only to print its version. `--version=false` would start it instead.
+    /// Accepts words for an etcd that must not start. `--version=false` would overrule the flag in front of them, and
+    /// `--` would hide those behind them.
     static boolean areFlags(List<String> words) {
         return words.stream().mapToInt(word -> word.length() + 2).sum() <= MOST_FLAG_CHARACTERS
-                && words.stream().noneMatch(word -> word.matches("(?s)-+version.*|.*\\p{Cntrl}.*"));
+                && words.stream().noneMatch(word -> word.matches("(?s)-+version.*|--|.*\\p{Cntrl}.*"));
     }
 
     static boolean isSuffix(String text) {

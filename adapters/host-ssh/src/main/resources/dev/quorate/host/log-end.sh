@@ -3,6 +3,7 @@
 # where there is a database, `database BYTES` and what it is asked for of it; a line `file NAME BYTES` for each of the last
 # COUNT files of the write-ahead log, an empty line, and all of them as one gzip stream: 64 MB of a log are mostly zeros.
 # With a fourth argument INDEX it leaves the database out, and sends the files that may hold that entry and its commit.
+# With `replayed` as INDEX, it sends those that the next start reads: all since the newest snapshot.
 # Exit 3: no.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin; export PATH
 LC_ALL=C; export LC_ALL
@@ -14,7 +15,11 @@ echo begun
 set -- "${QUORATE_WAL:-$directory/member/wal}"/????????????????-????????????????.wal
 [ -f "$1" ] || no "$directory holds no log in member/wal"
 first_index() { name=${1%.wal}; echo $((0x${name##*-})); }
-if [ -n "$index" ]; then
+if [ "$index" = replayed ]; then
+  for snapshot in "$directory"/member/snap/????????????????-????????????????.snap; do :; done
+  while [ -f "$snapshot" ] && [ $# -gt 1 ] && [ "$(first_index "$2")" -le "$(first_index "${snapshot%.snap}")" ]; do shift; done
+  count=$#
+elif [ -n "$index" ]; then
   while [ $# -gt 1 ] && [ "$(first_index "$2")" -le "$index" ]; do shift; done
   [ "$(first_index "$1")" -le "$index" ] || no "the log in $directory begins after entry $index"
   # The commit follows its entry closely, so the next file is rarely worth its 64 MB.

@@ -81,21 +81,47 @@ lacks() { # UNIT CLAUSE
   no "$2"
 }
 
-try_program() { [ -f "$2" ] && [ -x "$2" ] || lacks "$1" "the program $2 is missing or not executable"; } # UNIT PATH
+# As `lacks`, for a file that is not there. kubelet's unit makes no files, and neither do the usual commands before a start.
+misses() { # UNIT CLAUSE
+  [ "$1" != kubelet.service ] || no "$2"
+  systemctl show --value --property=ExecStartPre,RootDirectory,RootImage,BindPaths,BindReadOnlyPaths -- "$1" 2>/dev/null \
+    | grep -qvE '^0?$|argv\[\]=([^ ]*/)?(mkdir|chown|chmod|rm|sleep|(docker|podman) (rm|stop|kill|pull)) ' || no "$2"
+  lacks "$1" "$2"
+}
+
+try_program() { [ -f "$2" ] && [ -x "$2" ] || misses "$1" "the program $2 is missing or not executable"; } # UNIT PATH
 
 try_readable() { # UNIT PATH USER
   case $2 in /run/credentials/*) return 0 ;; esac
-  [ -s "$2" ] || lacks "$1" "$2 is missing or empty"
+  [ -s "$2" ] || misses "$1" "$2 is missing or empty"
   [ "$3" != root ] && id -- "$3" >/dev/null 2>&1 && command -v setpriv >/dev/null || return 0
   setpriv --reuid="$3" --regid="$(id -g -- "$3")" --init-groups -- test -r "$2" && return
   group=$(systemctl show --value --property=Group -- "$1")
   [ -n "$group" ] && setpriv --reuid="$3" --regid="$group" --init-groups -- test -r "$2" || lacks "$1" "the user $3 cannot read $2"
 }
 
+# Prints the file's first block of that kind in hex.
+block_of() { # FILE KIND
+  sed -n "/^-----BEGIN .*$2-----/,/^-----END/{/^-----END/q; /^-----/!p;}" -- "$1" | tr -d '\r' | base64 -d 2>/dev/null | od -An -v -tx1 | tr -d ' \n'
+}
+
+# A key of RSA begins with its modulus, and one of ECDSA ends with its public point. Its certificate has the same bytes.
+pair_without_openssl() { # CERTIFICATE KEY
+  shown=$(block_of "$1" CERTIFICATE)
+  [ -n "$shown" ] || no "$1 holds no certificate"
+  [ -s "$2" ] || return 0
+  grep -q -e '-----BEGIN .*PRIVATE KEY' -- "$2" && ! grep -q -e '^-----BEGIN ENCRYPTED' -e '^Proc-Type:' -- "$2" \
+    || no "$2 holds no key that can be read without a passphrase"
+  own=$(block_of "$2" 'PRIVATE KEY' | sed -nE 's/^3082(.{52})?.{4}0201000282.{4}(.{64}).*/\2/p; t
+    s/.*a1(440342|640362|8189038186)0004.*(.{64})$/\2/p')
+  [ -n "$own" ] || untried "there is no openssl to read $2"
+  case $shown in *"$own"*) ;; *) no "the key $2 does not belong to $1" ;; esac
+}
+
 # Only public keys are compared, and none is printed. A file that is missing is try_readable's matter.
 try_pair() { # CERTIFICATE KEY
   [ -s "$1" ] || return 0
-  command -v openssl >/dev/null || untried "there is no openssl"
+  command -v openssl >/dev/null || { pair_without_openssl "$1" "$2"; return; }
   shown=$(openssl x509 -noout -pubkey -in "$1" 2>/dev/null) || no "$1 holds no certificate"
   [ -s "$2" ] || return 0
   own=$(openssl pkey -pubout -passin pass: -in "$2" 2>/dev/null) || no "$2 holds no key that can be read without a passphrase"
@@ -109,25 +135,91 @@ try_settings() { # UNIT
 }
 
 try_image() { # ENGINE IMAGE
+  [ "$1" != ctr ] || { image_of_pod "$2"; return; }
   said=$(timeout -k 1 5 "$1" image inspect --format . -- "$2" 2>&1) && return
   case $said in *[Nn]'o such '[io]* | *'image not known'*) no "$1 does not have the image $2" ;; esac
   untried "$1 does not answer"
 }
 
-# etcd reads all its flags before it prints its version and exits. It gets no rights, and in a container no network.
-version_with() { # PROGRAM WORDS: one on a line, behind a sign
-  program=$1 words=$2
-  set -- --version
+# kubelet may use another engine than this containerd, or know the image by a longer name. Then no container has it.
+image_of_pod() { # IMAGE
+  timeout -k 1 5 ctr -n k8s.io containers list 2>/dev/null | grep -qF " $1 " || return 0
+  images=$(timeout -k 1 5 ctr -n k8s.io images list --quiet) || untried "containerd does not answer"
+  printf '%s\n' "$images" | grep -qxF -e "$1" || no "containerd does not have the image $1"
+}
+
+flag_of_kubelet() { printf '%s\n' "$flags" | sed -n "s/^--$1=//p; /^--$1\$/{n;p;}" | tail -n 1; } # NAME
+
+# A restart of the pod is one of kubelet, which also goes by what it read at its start.
+try_kubelet() { # UNIT
+  program=$(systemctl show --value --property=ExecStart -- "$1" | sed -n 's/^{ path=\(\/[^ ]*\) .*/\1/p')
+  [ -z "$program" ] || try_program "$1" "$program"
+  flags=$(tr '\0' '\n' 2>/dev/null <"/proc/$(systemctl show --value --property=MainPID -- "$1")/cmdline") || return 0
+  settings=$(flag_of_kubelet config) login=$(flag_of_kubelet kubeconfig) first=$(flag_of_kubelet bootstrap-kubeconfig)
+  case $settings in /*)
+    [ -s "$settings" ] || no "kubelet does not start without $settings, which is missing or empty"
+    ! grep -qs '^/' /proc/swaps || [ -n "$(flag_of_kubelet config-dir)" ] || [ "$(flag_of_kubelet fail-swap-on)" = false ] \
+      || grep -q 'failSwapOn"*: *false' -- "$settings" || lacks "$1" "swap is on, and kubelet does not start with that" ;;
+  esac
+  # With a token for its first start, kubelet asks for a new certificate. kubeadm deletes that file.
+  case $login in /*) [ ! -s "$first" ] || return 0 ;; *) return 0 ;; esac
+  [ -s "$login" ] || no "kubelet does not start without $login, which is missing or empty"
+  own=$(sed -n 's/^ *client-certificate: *\(\/.*\)/\1/p' -- "$login")
+  [ -n "$first" ] && [ -n "$own" ] || return 0
+  # The first two times in a certificate are when it begins and ends, as digits in ASCII.
+  ends=$(block_of "$own" CERTIFICATE | grep -oE '170d(3[0-9]){12}5a170d(3[0-9]){12}5a' | sed -E 's/.{34}(.{24})5a/\1/; s/3(.)/\1/g; q')
+  [ -z "$ends" ] || [ "20$ends" -gt "$(date -u +%Y%m%d%H%M%S)" ] || no "kubelet does not start with $own, which has expired"
+}
+
+# The settings on disk may have lost the flag since etcd has started.
+try_without_v2() { # DIRECTORY
+  real=$(readlink -f -- "$1") && [ -d "$real" ] || return 0
+  holders
+  for holder in $(holders_of "$real"); do
+    ! grep -qszxE '(ETCD_ENABLE_V2=|--?enable-v2=)(true|1)|--?enable-v2' "/proc/$holder/environ" "/proc/$holder/cmdline" \
+      || no 'it still runs with `--enable-v2`, and writes entries into its log that the installed 3.6 panics at'
+  done
+  for snapshot in "$real"/member/snap/*.snap; do :; done
+  ! grep -qsF '"Path":"/1/' -- "$snapshot" || no "it holds keys of the v2 API, and the installed 3.6 does not start with them"
+}
+
+# The installed etcd gets no rights, no network and no data.
+etcd_with() { # PROGRAM FIRST WORDS: WORDS has one on a line, behind a sign
+  program=$1 words=$3
+  set -- ${2:+"$2"}
   while IFS= read -r word; do [ -z "$word" ] || set -- "$@" "${word#=}"; done <<END
 $words
 END
-  case $program in
-    /*) timeout -k 1 5 setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs -- env -i "$program" "$@" ;;
+  case $program:${1:-} in
+    /*:--version) nobody "$program" "$@" ;;
+    /*) offline "$program" "$@" ;;
     *) image=${program#* }
-      timeout -k 1 12 "${program%% *}" run --rm --pull=never --network=none --user=65534 --entrypoint="${image#* }" "${image% *}" "$@" ;;
+      timeout -k 1 9 "${program%% *}" run --rm --pull=never --network=none --user=65534 --entrypoint="${image#* }" "${image% *}" "$@" ;;
   esac 2>&1
 }
+nobody() { timeout -k 1 5 setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs -- env -i "$@"; }
+offline() { timeout -k 1 5 unshare --net -- setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs -- env -i "$@"; }
 
+# etcd checks its settings against each other, then looks at its data directory, and only then opens a port. Nothing can
+# lie below /dev/null, so it ends there. A file of settings overrules all flags, so etcd gets a changed copy on a pipe.
+judged_by_etcd() { # PROGRAM WORDS
+  file=$(printf %s "$2" | sed -n 's/^=--config-file=\(\/.*\)/\1/p; T; q')
+  case $1:$2 in
+    /*config-file*)
+      grep -qs '^data-dir: *[^ ]' -- "$file" || return 0
+      # shellcheck disable=SC2016  # only the user who has made a pipe may open it by name
+      said=$({ sed 's,^data-dir:.*,data-dir: /dev/null/none,' -- "$file"; printf '\nlog-outputs: [stderr]\n'; } \
+        | offline /bin/sh -c '/bin/cat | "$0" --config-file=/dev/stdin' "$1" 2>&1) ;;
+    *config-file*) return 0 ;;
+    *) said=$(etcd_with "$1" '' "$2=--data-dir=/dev/null/none
+=--log-outputs=stderr") ;;
+  esac
+  reason=$(printf '%s\n' "$said" | sed -nE 's/.*"failed to verify flags","error":"(.*)"\}$/\1/p
+    s/.*error verifying flags, (.*)\. See .*/\1/p; s/^panic: (un[a-z]* level.*)/\1/p' | grep -vim1 'log.output\|rotation' | tr -d '\\')
+  [ -z "$reason" ] || no "the installed etcd refuses its settings: $reason"
+}
+
+# etcd reads all its flags before it prints its version and exits.
 try_flags() { # PROGRAM WORDS VARIABLES
   case $1 in /*)
     [ -x "$1" ] || return 0
@@ -136,9 +228,9 @@ try_flags() { # PROGRAM WORDS VARIABLES
   esac
   variables=$3
   for _ in 1 2 3 4 5 6 7 8; do
-    said=$(version_with "$1" "$variables$2")
+    said=$(etcd_with "$1" --version "$variables$2")
     status=$?
-    case $status:$said in 0:*'etcd Version'*) return 0 ;; 124:* | 137:*) untried "etcd does not tell its version in time" ;; esac
+    case $status:$said in 0:*'etcd Version'*) judged_by_etcd "$1" "$variables$2"; return ;; 124:* | 137:*) untried "etcd does not tell its version in time" ;; esac
     reason=$(printf '%s\n' "$said" | grep -oEm1 "flag (provided but not defined|needs an argument).*|invalid (boolean )?value .*|bad flag syntax.*|[^ :]* is not a valid flag" | tr -d '\\')
     case $reason in
       '') break ;;

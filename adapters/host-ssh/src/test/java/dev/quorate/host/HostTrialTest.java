@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the real try.sh behind a real sshd.
 final class HostTrialTest {
@@ -159,7 +161,11 @@ final class HostTrialTest {
                             flags(etcd, List.of("--no-such"), "--no-such=1", "--name=a b"),
                             flags(etcd, List.of(), "--nor=2", "--heartbeat-interval=1s"),
                             flags(etcd, List.of("--name", "a", "b")),
-                            flags(etcd, List.of("--version=false")))
+                            flags(etcd, List.of("--version=false")),
+                            flags(etcd, List.of("--name=a"), "--heartbeat-interval=900"),
+                            flags(etcd, List.of(), "--config-file=" + yaml("fine", "name: a")),
+                            flags(etcd, List.of(), "--config-file=" + yaml("late", "heartbeat-interval: 900")),
+                            flags(etcd, List.of(), "--config-file=" + yaml("typo", "snapshot-count: many")))
                     .map(Object::toString)
                     .toList();
             Files.write(etcd, new byte[0]);
@@ -169,6 +175,13 @@ final class HostTrialTest {
                 assertThat(results.get(1)).contains("Unmet", "flag provided but not defined: -no-such");
                 assertThat(results.get(2)).contains("Unmet", "invalid value", "-heartbeat-interval");
                 assertThat(results.get(3)).contains("Unmet", "is not a valid flag");
+                assertThat(results.get(5)).contains("Unmet", "at least as 5 times");
+                assertThat(results.get(6)).isEqualTo(MET.toString());
+                assertThat(results.get(7)).contains("Unmet", "at least as 5 times");
+                assertThat(results.get(8)).contains("Unmet", "snapshot-count");
+                assertThat(files.toFile().list())
+                        .as("no data and no log")
+                        .containsExactlyInAnyOrder("fine", "late", "typo");
                 assertThat(flags(etcd, List.of()).toString()).contains("Unmet", "does not run");
             }
             assertThat(results.get(4)).contains("Untried");
@@ -179,8 +192,43 @@ final class HostTrialTest {
         }
     }
 
+    private Path yaml(String name, String line) throws IOException {
+        return Files.writeString(
+                files.resolve(name), "data-dir: %s/data\nlog-outputs:\n  - %s/log\n%s\n".formatted(files, files, line));
+    }
+
     private Probe.Result flags(Path etcd, List<String> words, String... variables) {
         return result(new Probe.Flags(HOST, etcd.toString(), words, List.of(variables)));
+    }
+
+    @Test
+    void the_v2_api_is_found_in_the_process_then_in_the_log_and_then_among_the_keys() throws Exception {
+        var probe = new Probe.WithoutV2(HOST, files.toString());
+        try (var member = new RealMember(files, 1000)) {
+            member.put("a", new byte[1]);
+            assertThat(result(probe)).isEqualTo(MET);
+
+            member.stop();
+            member.start("--enable-v2");
+            member.v2("PUT", "old");
+            assertThat(result(probe).toString()).contains("Unmet", "still runs with `--enable-v2`");
+
+            member.stop();
+            member.start();
+            assertThat(result(probe).toString()).contains("Unmet", "its log has requests");
+
+            member.stop();
+            member.start("--enable-v2", "--snapshot-count=1");
+            member.stop();
+            assertThat(result(probe).toString()).contains("Unmet", "holds keys of the v2 API");
+
+            member.start("--enable-v2");
+            member.v2("DELETE", "old");
+            member.stop();
+            member.start("--snapshot-count=1");
+            member.stop();
+            assertThat(result(probe)).isEqualTo(MET);
+        }
     }
 
     @Test
@@ -201,6 +249,28 @@ final class HostTrialTest {
                 .isEqualTo(unmet("the key " + files + "/b.key does not belong to " + files + "/a.pem"));
         assertThat(result(new Probe.KeyPair(HOST, files + "/a.key", "")))
                 .isEqualTo(unmet(files + "/a.key holds no certificate"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rsa:2048", "ec -pkeyopt ec_paramgen_curve:P-256", "ec -pkeyopt ec_paramgen_curve:P-384"})
+    void a_host_without_openssl_compares_the_key_too(String kind) throws Exception {
+        var tools = Files.createDirectory(temporary.resolve("tools"));
+        for (var tool : List.of("sed", "tr", "base64", "od", "grep")) {
+            Files.createSymbolicLink(tools.resolve(tool), Path.of("/usr/bin", tool));
+        }
+        var script = Files.writeString(
+                temporary.resolve("try.sh"), Script.TRY.text().replaceFirst("(?m)^PATH=[^;]*", "PATH=" + tools));
+        var shell = new ProcessBuilder("sh", "-ec", """
+            for name in a b; do openssl req -x509 -newkey $1 -nodes -subj /CN=x -keyout $name.key -out $name.pem; done 2>/dev/null
+            openssl pkey -traditional -in a.key -out a.old
+            openssl pkey -traditional -in b.key -out b.old
+            for key in a.key a.old b.key b.old b.pem; do sh "$0" pair "$PWD/a.pem" "$PWD/$key" '' | sed -n 's/^1 \\(.\\).*/\\1/p'; done
+            """, script.toString(), kind)
+                .directory(files.toFile())
+                .start();
+
+        assertThat(shell.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(shell.inputReader().lines()).containsExactly("0", "0", "3", "3", "3");
     }
 
     @Test

@@ -103,6 +103,14 @@ final class RealMember implements AutoCloseable {
                         + "\"}");
     }
 
+    /// Sends a request of the v2 API, which `--enable-v2` switches on.
+    void v2(String method, String key) throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(URI.create(client + "/v2/keys/" + key))
+                .method(method, BodyPublishers.noBody())
+                .build();
+        assertThat(http.send(request, BodyHandlers.ofString()).statusCode()).isBetween(200, 201);
+    }
+
     /// Empty bytes for a key that is not there.
     byte[] get(String key) throws IOException, InterruptedException {
         var answer = post("/v3/kv/range", "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\"}");

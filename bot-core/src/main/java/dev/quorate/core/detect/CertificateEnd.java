@@ -63,14 +63,20 @@ public record CertificateEnd(What what, Subject where, String name, Instant notA
     }
 
     /// Whether the finding says that a certificate ends within 30 days.
-public static boolean isDue(Finding finding) { return finding.code().equals(CertificateDates.EXPIRING); }
+    public static boolean isDue(Finding finding) {
+        return finding.code().equals(CertificateDates.EXPIRING);
+    }
 
-/// The days left for the first certificate there.
-public static long daysLeft(Subject where, ClusterState seen) {
- return in(seen).stream().filter(one -> one.where.equals(where)).mapToLong(one -> one.daysLeft(seen.at())).min().orElse(Long.MAX_VALUE);
-}
+    /// The days left for the first certificate there.
+    public static long daysLeft(Subject where, ClusterState seen) {
+        return in(seen).stream()
+                .filter(one -> one.where.equals(where))
+                .mapToLong(one -> one.daysLeft(seen.at()))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
 
-private static Stream<CertificateEnd> of(Patient member) {
+    private static Stream<CertificateEnd> of(Patient member) {
         var where = new Subject.Host(member.host());
         var used = UsedCertificate.of(member);
         // A container may go on showing a certificate whose file was replaced.

@@ -23,12 +23,18 @@ record NextSettings(ExaminedHost host, UnitFacts unit) {
     /// Addresses that every host can listen at, and that the list of its addresses does not have in this form.
     private static final Pattern ALWAYS_THERE = Pattern.compile("0\\.0\\.0\\.0|127\\..*|.*[^\\d.].*");
 
+    /// Go's way to write a time, or a number of hours or revisions.
+    private static final String RETENTION = "\\+?(\\d+|(\\d*\\.?\\d+(ns|us|µs|ms|s|m|h))+)";
+
+    private static final String CIPHERS = "TLS_[A-Z0-9_]+(,TLS_[A-Z0-9_]+)*";
+
     Optional<Lack> lack() {
         return switchedOff()
                 .or(this::unreadable)
                 .or(this::dropped)
                 .or(this::writesV2)
                 .or(this::twice)
+                .or(this::readLate)
                 .or(this::otherPeerPort)
                 .or(this::otherAddress)
                 .or(this::takenPort);
@@ -93,6 +99,26 @@ record NextSettings(ExaminedHost host, UnitFacts unit) {
                 .flatMap(flag -> edit(
                         EtcdCommand.variable(flag) + " is set both as a variable and as a flag",
                         "take out the one that was added last"));
+    }
+
+    /// etcd reads these two only after it has looked at its data, and the trial on the host does not get that far.
+    private Optional<Lack> readLate() {
+        return malformed("ETCD_AUTO_COMPACTION_RETENTION", RETENTION, "write a number or a time such as 24h")
+                .or(() -> malformed(
+                                "ETCD_CIPHER_SUITES", CIPHERS, "write the names that begin with TLS_, without spaces,")
+                        .filter(_ -> unit.configFile().isEmpty()
+                                && listenUrls().anyMatch(url -> url.scheme().equals("https"))));
+    }
+
+    private Optional<Lack> malformed(String variable, String form, String what) {
+        return unit.setting(variable)
+                .filter(value -> EtcdCommand.of(unit).isPresent() && !value.isEmpty() && !value.matches(form))
+                .flatMap(value -> edit("etcd refuses `" + Figures.foreign(value) + "` for " + variable, what));
+    }
+
+    /// Names the files of settings, which the trial on the host does not know.
+    Lack located(Lack found) {
+        return found.kind() == Kind.SETTING ? edit(found.why(), "correct that").orElseThrow() : found;
     }
 
     /// Something may forward the port, so it only counts if etcd does not listen like that already.

@@ -75,7 +75,7 @@ final class NextStart implements Detector {
                 .or(() -> host.exam().flatMap(HostExam::nextStart).stream()
                         .flatMap(trial -> trial.lacks().stream())
                         .findFirst()
-                        .map(lack -> finding(host, lack)))
+                        .map(lack -> finding(host, new NextSettings(host, unit).located(lack))))
                 .or(() -> data(host, unit));
         return Stream.concat(
                 failing.or(() -> step.flatMap(known -> ready(host, known))).stream(), unloaded(host, unit).stream());

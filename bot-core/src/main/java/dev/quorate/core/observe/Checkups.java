@@ -53,9 +53,9 @@ public final class Checkups {
                 : seen;
     }
 
-    /// Adds a second sample of the members' metrics to a look.
+    /// Adds a second sample of the members' metrics to a look, and the trials of their next start that came too late.
     public ClusterState again(Watched cluster, ClusterState first) throws InterruptedException {
-        var exam = first.exam();
+        var exam = new NextStarts(cluster, clock).again(first).exam();
         return first.with(new Examination(
                 exam.hosts(), new EndpointExams(cluster, clock).again(first), exam.runs(), exam.past()));
     }

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.VersionStep;
@@ -13,6 +15,7 @@ import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.StartNeeds;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,8 @@ import java.util.stream.Stream;
 record NextStarts(Watched cluster, Clock clock) {
     /// Somebody waits for the answer to a question.
     private static final Duration BRIEFLY = Duration.ofSeconds(3);
+    private static final Duration LATER = Duration.ofSeconds(8);
+
     /// Enough to start a container.
     private static final Duration PATIENTLY = Duration.ofSeconds(20);
     /// A larger database takes too long to read while somebody waits for a plan.
@@ -32,6 +37,26 @@ record NextStarts(Watched cluster, Clock clock) {
 
     ClusterState forQuestion(ClusterState seen, Examiner.Reading meanwhile) throws InterruptedException {
         return examined(seen, running(seen), false, meanwhile);
+    }
+
+    /// For the second answer to a question: tries again, and for longer, where a host was too slow for the first.
+    ClusterState again(ClusterState first) throws InterruptedException {
+        var hosts = running(first).stream()
+                .filter(host -> first.exam()
+                        .of(host)
+                        .filter(exam -> exam.nextStart()
+                                .filter(trial -> trial.untried().isEmpty())
+                                .isEmpty())
+                        .isPresent())
+                .toList();
+        var trials = new ConcurrentHashMap<Address, StartTrial>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var _ = Observer.all(hosts.stream()
+                    .map(host -> threads.submit(
+                            () -> trial(host, first, false, LATER).map(found -> trials.put(host, found))))
+                    .toList());
+        }
+        return noted(first, Map.of(), trials);
     }
 
     /// With a focus, only that host is tried. Once it is stopped there is nothing left to ask.
@@ -62,7 +87,8 @@ record NextStarts(Watched cluster, Clock clock) {
         var trials = new ConcurrentHashMap<Address, StartTrial>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var visits = hosts.stream()
-                    .map(host -> threads.submit(() -> trial(host, seen, patient).map(found -> trials.put(host, found))))
+                    .map(host -> threads.submit(() -> trial(host, seen, patient, patient ? PATIENTLY : BRIEFLY)
+                            .map(found -> trials.put(host, found))))
                     .toList();
             var examined = new Examiner(cluster, clock).in(seen, true, meanwhile);
             var _ = Observer.all(visits);
@@ -83,11 +109,11 @@ record NextStarts(Watched cluster, Clock clock) {
     }
 
     /// Empty if the host did not answer.
-    private Optional<StartTrial> trial(Address host, ClusterState seen, boolean patient) {
-        var probes = probes(host, seen, patient);
+    private Optional<StartTrial> trial(Address host, ClusterState seen, boolean mayRunImage, Duration deadline) {
+        var probes = probes(host, seen, mayRunImage);
         var results = probes.isEmpty()
                 ? Map.<Probe, Probe.Result>of()
-                : cluster.hosts().probe(host, probes, patient ? PATIENTLY : BRIEFLY);
+                : cluster.hosts().probe(host, probes, deadline);
         var trial = StartNeeds.judge(probes, results);
         return trial.lacks().isEmpty() && results.values().stream().anyMatch(Probe.Result.Unreached.class::isInstance)
                 ? Optional.empty()
@@ -95,7 +121,25 @@ record NextStarts(Watched cluster, Clock clock) {
     }
 
     private static List<Probe> probes(Address host, ClusterState seen, boolean mayRunImage) {
-        return new StartNeeds(host, seen.unit(host).orElseThrow()).all(mayRunImage);
+        var probes = new ArrayList<>(new StartNeeds(host, seen.unit(host).orElseThrow()).all(mayRunImage));
+        if (risingTo36(host, seen).isPresent()) {
+            seen.facts(host)
+                    .flatMap(HostView.Facts::data)
+                    .ifPresent(data -> probes.add(new Probe.WithoutV2(host, data.path())));
+        }
+        return probes;
+    }
+
+    private static Optional<Member> risingTo36(Address host, ClusterState seen) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                ? health.members().stream()
+                        .filter(member -> member.isAt(host))
+                        .filter(member -> VersionStep.of(seen, member, host)
+                                .filter(step -> step.kind() == VersionStep.Kind.NEXT_MINOR
+                                        && step.to().minor() == 6)
+                                .isPresent())
+                        .findFirst()
+                : Optional.empty();
     }
 
     private static ClusterState noted(ClusterState seen, Map<Address, HostExam> late, Map<Address, StartTrial> trials) {
@@ -104,7 +148,7 @@ record NextStarts(Watched cluster, Clock clock) {
         hosts.putAll(late);
         trials.forEach((host, trial) -> hosts.computeIfPresent(
                 host, (_, known) -> known.with(known.nextStart().map(trial::and).orElse(trial))));
-        return seen.with(new Examination(hosts, exam.endpoints(), exam.runs()));
+        return seen.with(new Examination(hosts, exam.endpoints(), exam.runs(), exam.past()));
     }
 
     /// etcd 3.6 takes the members from its database, where 3.5 only wrote them.
@@ -112,14 +156,8 @@ record NextStarts(Watched cluster, Clock clock) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return Optional.empty();
         }
-        return health.members().stream()
-                .filter(member -> member.isAt(host))
-                .filter(member -> VersionStep.of(seen, member, host)
-                        .filter(step -> step.kind() == VersionStep.Kind.NEXT_MINOR
-                                && step.to().minor() == 6)
-                        .isPresent())
-                .flatMap(member -> seen.answeringAs(member.id()).stream())
-                .findFirst()
+        return risingTo36(host, seen)
+                .flatMap(member -> seen.answeringAs(member.id()).stream().findFirst())
                 .map(view -> view.status().dbBytes() > MOST_BYTES
                         ? new StoredMembers.Unread("it is too large to read now")
                         : cluster.etcd().members(view.endpoint(), UpgradeLook.deadline(view)))

@@ -46,8 +46,15 @@ public sealed interface Probe extends Need {
     /// The engine has the image, so that a start need not pull it.
     record Image(Address host, String engine, String image) implements Probe {}
 
-    /// etcd runs, and accepts these words and these variables, which are written as flags. It is only asked for its
-    /// version. `program` is a path, or `ENGINE IMAGE PROGRAM`.
+    /// kubelet would start again, and with it the static pods.
+    record Kubelet(Address host, String unit) implements Probe {}
+
+    /// The etcd that has this directory open was started without the v2 API, and nothing of that API is left in its
+    /// data.
+    record WithoutV2(Address host, String dataDirectory) implements Probe {}
+
+    /// etcd runs, and accepts these words and these variables, which are written as flags. It gets neither data nor a
+    /// network. `program` is a path, or `ENGINE IMAGE PROGRAM`.
     record Flags(Address host, String program, List<String> words, List<String> variables) implements Probe {
         public Flags {
             words = List.copyOf(words);

@@ -15,6 +15,8 @@ final class ProbeText {
             case Probe.Space _ -> "disk space";
             case Probe.Reload _, Probe.User _, Probe.Program _, Probe.RestoreTool _, Probe.BackupTool _ -> "tools";
             case Probe.Certificate _, Probe.KeyPair _ -> "certificate files";
+            case Probe.Kubelet _ -> "kubelet's settings";
+            case Probe.WithoutV2 _ -> "etcd's data with 3.6";
             case Probe.SettingsFiles _, Probe.Flags _ -> "etcd's settings";
             case Probe.Image _ -> "etcd's image";
             case Probe.Connection _, Probe.Listener _ -> "the peer port";
@@ -47,7 +49,13 @@ final class ProbeText {
                         + ".";
             case Probe.SettingsFiles(var host, _) -> "Put that file back on " + host + ".";
             case Probe.Image(var host, var engine, _) ->
-                "Pull the image with " + engine + " on " + host + ", or correct its name.";
+                "Pull the image with " + engine.replace("ctr", "crictl") + " on " + host + ", or correct its name.";
+            case Probe.Kubelet(var host, _) -> "Correct that on " + host + ", and do not restart kubelet before.";
+            case Probe.WithoutV2(var host, _) ->
+                "Install 3.5 on " + host
+                        + " again. Move any v2 keys to the v3 API, and restart etcd without `--enable-v2`."
+                        + " Its next snapshot cleans the log, and a lower `--snapshot-count` brings that sooner."
+                        + " Go on when `etcdutl check v2store` finds nothing.";
             case Probe.Flags(var host, _, _, _) ->
                 "Correct that on " + host + ". After a change of the unit, reload systemd.";
             case Probe.RestoreTool(var host, _, _, _) ->

@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 /// What the next start of a unit reads from the disk, as probes. A masked unit shows no settings, and so has none.
 public record StartNeeds(Address host, HostView.UnitFacts unit) {
     private static final Pattern SECRET_FLAG = Pattern.compile("--?[\\w-]*(?:token|password|secret)|--?discovery");
-    /// The settings whose value is a number, a switch or a URL. Other variables cannot be malformed, and may be secret.
+    /// The settings whose value is a number, a switch, a choice or a URL. Other variables cannot be malformed, and may
+    /// be secret.
     private static final Pattern TYPED = Pattern.compile(
-            ".*-(urls|interval|timeout|count|bytes|limit|state|check|tls|auth|ticks|ops|ttl)|(max|enable|force|pre)-.*");
+            ".*-(urls|interval|timeout|count|bytes|limit|state|check|tls|auth|ticks|ops|ttl|level|mode|format|gates)"
+                    + "|(experimental-)?(max|enable|force|pre)-.*|tls-m..-version|logger|v2-deprecation");
     private static final String HIDDEN = "hidden";
 
     /// The TLS files of one port.
@@ -52,7 +54,11 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
             port.authority.ifPresent(path -> probes.add(new Probe.KeyPair(host, path, "")));
         });
         var container = unit.container().filter(one -> !one.isPod());
-        container.ifPresent(one -> probes.add(new Probe.Image(host, one.engine(), one.image())));
+        unit.container()
+                .ifPresent(one -> probes.add(new Probe.Image(host, one.isPod() ? "ctr" : one.engine(), one.image())));
+        if (unit.isPod()) {
+            probes.add(new Probe.Kubelet(host, unit.name()));
+        }
         EtcdCommand.of(unit).ifPresent(command -> {
             if (unit.container().isEmpty() && command.program().startsWith("/")) {
                 probes.add(new Probe.Program(host, unit.name(), command.program()));
@@ -75,12 +81,7 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
             switch (results.getOrDefault(probe, new Probe.Result.Met())) {
                 case Probe.Result.Met _, Probe.Result.Reset _ -> {}
                 case Probe.Result.Unmet(var why) ->
-                    lacks.putIfAbsent(
-                            why,
-                            new StartTrial.Lack(
-                                    probe instanceof Probe.Flags ? StartTrial.Kind.SETTING : StartTrial.Kind.FILE,
-                                    why,
-                                    ProbeText.cure(probe)));
+                    lacks.putIfAbsent(why, new StartTrial.Lack(kind(probe), why, ProbeText.cure(probe)));
                 case Probe.Result.Untried(var why) -> untried.add(failure + why + ".");
                 case Probe.Result.Unreached(var why) -> untried.add(failure + why + ".");
             }
@@ -88,12 +89,21 @@ public record StartNeeds(Address host, HostView.UnitFacts unit) {
         return new StartTrial(List.copyOf(lacks.values()), List.copyOf(untried));
     }
 
+    private static StartTrial.Kind kind(Probe probe) {
+        if (probe instanceof Probe.WithoutV2) {
+            return StartTrial.Kind.VERSION;
+        }
+        return probe instanceof Probe.Flags ? StartTrial.Kind.SETTING : StartTrial.Kind.FILE;
+    }
+
     private Probe flags(String program, EtcdCommand command) {
         var variables = command.variables().entrySet().stream()
                 .filter(one -> TYPED.matcher(one.getKey()).matches())
                 .map(one -> "--" + one.getKey() + "=" + one.getValue())
                 .toList();
-        return new Probe.Flags(host, program, withoutSecrets(command.words()), withoutSecrets(variables));
+        // A file of settings leaves no variables, and may be named by one.
+        var file = unit.configFile().map(found -> List.of("--config-file=" + found.path()));
+        return new Probe.Flags(host, program, withoutSecrets(command.words()), file.orElse(withoutSecrets(variables)));
     }
 
     /// sudo logs the words of each command. etcd takes any text for these flags, so nothing is missed.

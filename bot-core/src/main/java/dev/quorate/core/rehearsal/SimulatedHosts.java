@@ -95,6 +95,8 @@ final class SimulatedHosts {
                     Probe.KeyPair _,
                     Probe.SettingsFiles _,
                     Probe.Image _,
+                    Probe.Kubelet _,
+                    Probe.WithoutV2 _,
                     Probe.Flags _,
                     Probe.RestoreTool _,
                     Probe.BackupTool _ -> MET;

@@ -1,11 +1,11 @@
 package dev.quorate.core.watch;
 
-import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
@@ -30,9 +30,9 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
     /// For what does not hurt clients yet, and for load, which comes and goes.
     static final Duration LASTING = Duration.ofMinutes(2);
     /// The days before the end of a certificate at which the room is told. People are only called at the last.
-private static final List<Integer> REMINDERS = List.of(30, 7, 2);
+    private static final List<Integer> REMINDERS = List.of(30, 7, 2);
 
-private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
+    private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
     /// The other clusters are looked at a little later, and their deadlines must pass too.
     private static final Duration FOR_THE_OTHERS = Duration.ofSeconds(5);
 
@@ -64,7 +64,8 @@ private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
     /// A run's thread and the snapshots' schedule speak for themselves. Of the notes, only the end of a certificate
     /// turns into an outage by waiting.
     static boolean counts(Finding finding) {
-        return (finding.matters() || CertificateEnd.isDue(finding)) && !Findings.isOwnRun(finding)
+        return (finding.matters() || CertificateEnd.isDue(finding))
+                && !Findings.isOwnRun(finding)
                 && !finding.code().id().startsWith("snapshot-");
     }
 
@@ -72,10 +73,14 @@ private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
         var marks = new TreeMap<String, Duration>();
         for (var finding : findings) {
             if (topic.equals(Topic.LOAD)) {
-                marks.put(topic.name(), LASTING); } else if (!finding.matters()) {
- var days = CertificateEnd.daysLeft(finding.subject(), sight.seen());
- REMINDERS.stream().filter(left -> days < left).forEach(left -> marks.put(finding.code().id() + "/" + finding.subject().word() + "/" + left, LASTING));
- } else {
+                marks.put(topic.name(), LASTING);
+            } else if (!finding.matters()) {
+                var days = CertificateEnd.daysLeft(finding.subject(), sight.seen());
+                REMINDERS.stream()
+                        .filter(left -> days < left)
+                        .forEach(left -> marks.put(
+                                finding.code().id() + "/" + finding.subject().word() + "/" + left, LASTING));
+            } else {
                 marks.put(
                         finding.code().id() + "/" + finding.subject().word() + "/"
                                 + finding.severity().word(),
@@ -86,8 +91,11 @@ private static final Duration LONG_DEFRAGMENTATION = Duration.ofMinutes(10);
                 .map(finding -> finding.code().id() + "/" + finding.subject().word())
                 .sorted()
                 .collect(Collectors.joining(" "));
-        var isUrgent = findings.stream().anyMatch(finding -> finding.matters() || CertificateEnd.daysLeft(finding.subject(), sight.seen()) < REMINDERS.getLast());
-return new Trouble(marks, signs, isUrgent); }
+        var isUrgent = findings.stream()
+                .anyMatch(finding -> finding.matters()
+                        || CertificateEnd.daysLeft(finding.subject(), sight.seen()) < REMINDERS.getLast());
+        return new Trouble(marks, signs, isUrgent);
+    }
 
     /// During a repair the cluster can look whole with a member less, so nothing is over before the run is.
     private Optional<Trouble> members() {

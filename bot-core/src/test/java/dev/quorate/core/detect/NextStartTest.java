@@ -77,6 +77,16 @@ final class NextStartTest {
     }
 
     @Test
+    void a_retention_in_days_is_found() {
+        for (var fine : List.of("1", "0", "1h30m", "0.5h")) {
+            assertThat(obstacle(host -> host.environment.put("ETCD_AUTO_COMPACTION_RETENTION", fine)))
+                    .isEmpty();
+        }
+        assertThat(obstacle(host -> host.environment.put("ETCD_AUTO_COMPACTION_RETENTION", "1d")))
+                .contains("etcd refuses `1d`");
+    }
+
+    @Test
     void a_port_or_an_address_counts_only_if_etcd_does_not_listen_like_that_already() {
         assertThat(listening("http://10.0.1.2:2390", 2390, "etcd")).isEmpty();
         assertThat(listening("http://10.0.1.2:2390", 9, "etcd"))

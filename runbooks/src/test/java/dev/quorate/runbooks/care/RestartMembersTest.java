@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Step;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -257,6 +258,18 @@ class RestartMembersTest {
 
         assertThat(bot.refusal("alice", "restart member 10.0.1.3")).contains(words);
         assertThat(bot.answer("alice", "diagnose")).contains(words);
+    }
+
+    @Test
+    void a_host_that_was_too_slow_for_the_first_diagnosis_is_tried_for_the_second() throws InterruptedException {
+        var program = new Probe.Program(new Address("10.0.1.3"), "etcd2.service", "/usr/bin/etcd");
+        bot.interceptor.answers.put(program, new Probe.Result.Unmet("it is gone"));
+        bot.interceptor.firstAnswers.put(program, new Probe.Result.Unreached("it is slow"));
+
+        assertThat(bot.answer("alice", "diagnose")).contains("is healthy");
+        bot.chat.await(
+                notice -> notice.text().contains("would not come back from a restart: it is gone"),
+                Duration.ofSeconds(20));
     }
 
     @Test

@@ -24,6 +24,7 @@ import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,6 +57,8 @@ public final class PortInterceptor implements EtcdPort, HostPort {
 
     /// What the hosts answer to these probes. Others get no answer.
     public final Map<Probe, Probe.Result> answers = new ConcurrentHashMap<>();
+    /// What they answer instead, once.
+    public final Map<Probe, Probe.Result> firstAnswers = new ConcurrentHashMap<>();
     /// What etcd says about the bot's rights.
     public volatile Probe.Result rights = new Probe.Result.Met();
     /// The cluster's database, if the test needs a large one.
@@ -221,7 +224,9 @@ public final class PortInterceptor implements EtcdPort, HostPort {
         return probes.stream()
                 .filter(answers::containsKey)
                 .distinct()
-                .collect(Collectors.toMap(probe -> probe, answers::get));
+                .collect(Collectors.toMap(
+                        probe -> probe,
+                        probe -> Objects.requireNonNullElse(firstAnswers.remove(probe), answers.get(probe))));
     }
 
     @Override

@@ -16,10 +16,15 @@ import org.junit.jupiter.api.Test;
 final class CertificateWatchTest {
 
     private static Credentials own(String name) throws IOException {
-        try (var file = CertificateChain.class.getResourceAsStream("/dev/quorate/core/detect/certificates/" + name + ".pem")) {
-            var chain = CertificateChain.parse(new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.US_ASCII));
+        try (var file =
+                CertificateChain.class.getResourceAsStream("/dev/quorate/core/detect/certificates/" + name + ".pem")) {
+            var chain = CertificateChain.parse(
+                    new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.US_ASCII));
             var pem = new Credentials.Pem("/etc/quorate/bot.pem", chain);
-            return new Credentials(Optional.empty(), Optional.of(new Credentials.Identity(pem, "/etc/quorate/bot.key", Credentials.Key.FITS)), Optional.empty());
+            return new Credentials(
+                    Optional.empty(),
+                    Optional.of(new Credentials.Identity(pem, "/etc/quorate/bot.key", Credentials.Key.FITS)),
+                    Optional.empty());
         }
     }
 
@@ -36,7 +41,8 @@ final class CertificateWatchTest {
             assertThat(bot.told()).isEmpty();
 
             comes(bot, "2027-05-03");
-            assertThat(bot.message().text()).contains("prod is healthy", "/etc/quorate/bot.pem will expire on 2027-06-01");
+            assertThat(bot.message().text())
+                    .contains("prod is healthy", "/etc/quorate/bot.pem will expire on 2027-06-01");
 
             bot.restarts();
             comes(bot, "2027-05-20");

@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Gauges implements EtcdPort {
 
     volatile boolean cutOff;
-volatile Credentials credentials = Credentials.NONE;
+    volatile Credentials credentials = Credentials.NONE;
     final AtomicLong dbBytes = new AtomicLong(1 << 20);
     final Set<String> defragmenting = ConcurrentHashMap.newKeySet();
     final Set<String> slowDisks = ConcurrentHashMap.newKeySet();
@@ -89,8 +89,7 @@ volatile Credentials credentials = Credentials.NONE;
         values.put(
                 series(Metric.DEFRAGMENTING, Double.POSITIVE_INFINITY),
                 defragmenting.contains(endpoint.host()) ? 1.0 : 0.0);
-        return new Vitals(
-                credentials, real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)));
+        return new Vitals(credentials, real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)));
     }
 
     private static Metrics.Series series(Metric metric, double upTo) {
