@@ -9,6 +9,8 @@ import dev.quorate.core.port.Journal;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.watch.Watch;
+import dev.quorate.deploy.wiring.QuietLog;
 import dev.quorate.journal.SqliteJournal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +68,8 @@ record RehearseCommand(Path socket, Clock clock, Streams streams) implements Com
             var folder = Files.createTempDirectory("quorate-rehearsal-");
             var config = Files.writeString(folder.resolve("quorate.yaml"), "store: sqlite:record.db\n");
             var rehearsal = new RehearseCommand(folder.resolve("chat.sock"), clock, streams);
-            try (var journal = SqliteJournal.open(folder.resolve("record.db"))) {
+            try (var _ = new QuietLog(Watch.class.getPackage());
+                    var journal = SqliteJournal.open(folder.resolve("record.db"))) {
                 return rehearsal.serve(journal.store(), stage -> rehearsal.play(stage, journal, config));
             }
         } catch (IOException | Journal.JournalException e) {

@@ -135,6 +135,16 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
         return ask("document.body.innerText").asText();
     }
 
+    /// Waits until the script gives true. A page that is just refreshing fails it, which counts as "not yet".
+    void await(String script) {
+        Waiting.until(
+                script,
+                SOON,
+                () -> send("Runtime.evaluate", Map.of("expression", script, "returnByValue", true))
+                        .at("/result/result/value")
+                        .asBoolean());
+    }
+
     /// The whole page, as far as `most` pixels go.
     byte[] picture(int most) {
         var clip = Map.of(
@@ -168,17 +178,21 @@ final class Browser implements WebSocket.Listener, AutoCloseable {
     }
 
     private JsonNode call(String method, Map<String, ?> parameters) {
+        var answer = send(method, parameters);
+        if (answer.has("error")) {
+            throw new AssertionError(method + ": " + answer);
+        }
+        return answer.path("result");
+    }
+
+    private JsonNode send(String method, Map<String, ?> parameters) {
         var id = ++calls;
         var call = JSON.createObjectNode().put("id", id).put("method", method);
         call.set("params", JSON.valueToTree(parameters));
         socket.sendText((session.isEmpty() ? call : call.put("sessionId", session)).toString(), true)
                 .join();
         Waiting.until("an answer to " + method, SOON, () -> answers.containsKey(id));
-        var answer = Objects.requireNonNull(answers.remove(id));
-        if (answer.has("error")) {
-            throw new AssertionError(method + ": " + answer);
-        }
-        return answer.path("result");
+        return Objects.requireNonNull(answers.remove(id));
     }
 
     @Override

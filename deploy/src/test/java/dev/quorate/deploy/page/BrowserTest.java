@@ -3,7 +3,6 @@ package dev.quorate.deploy.page;
 import static dev.quorate.deploy.page.PageStage.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
@@ -28,7 +27,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,10 +153,9 @@ final class BrowserTest {
             signIn(stage);
             browser.choose("Record");
             browser.choose("Save");
-            browser.loading(() -> browser.ask("scrollTo(0, 200)"));
-            assertThat(browser.ask("scrollY").asInt())
-                    .as("a refresh keeps the place")
-                    .isEqualTo(200);
+            // A refresh keeps the place.
+            browser.await("scrollTo(0, 200), window.old = scrollY === 200");
+            browser.await("!window.old && scrollY === 200");
 
             browser.open(stage.base() + "/clusters/prod");
             browser.choose("Pause");
@@ -168,13 +165,9 @@ final class BrowserTest {
             browser.choose("waiting for approval");
             stage.decide("bob", run, "approve %s");
             stage.await(run, RunState.DONE);
-            browser.loading(() -> {});
-            Waiting.until(
-                    "the end on the page",
-                    Duration.ofSeconds(30),
-                    () -> browser.text().contains("Took"));
+            browser.await("document.readyState === 'complete' && document.body.innerText.includes('Took')");
             browser.choose("Sign out");
-            assertThat(browser.text()).contains("Sign in from your chat");
+            browser.await("document.body.innerText.includes('Sign in from your chat')");
         }
     }
 
