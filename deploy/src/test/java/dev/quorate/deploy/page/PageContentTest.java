@@ -46,7 +46,7 @@ final class PageContentTest {
                 .contains("2 of 1,000 clusters need attention")
                 .hasSizeLessThan(150_000);
         assertThat(pages.stream().flatMap(page -> links(page, "/clusters/").stream()))
-                .startsWith("zulu", "west")
+                .startsWith("zulu", "west", "edge-0", "edge-1", "edge-2")
                 .hasSize(1000)
                 .doesNotHaveDuplicates();
         assertThat(links(alice.get("/?state=degraded").body(), "/clusters/")).containsExactly("west");

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ record OverviewPage(
 
     static final int PER_PAGE = 200;
     private static final int FEW = 12;
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     private static final Duration LATE = Duration.ofSeconds(30);
 
     record Filter(String tone, String label, String count, String href, boolean chosen) {}
@@ -55,15 +57,25 @@ record OverviewPage(
             String run) {}
 
     /// A state is derived from the look, so it is derived once.
-    private record Rated(ClusterView view, ClusterView.State state) {}
+    private record Rated(ClusterView view, ClusterView.State state, String order) {
+        /// Numbers get one length, so that edge-9 comes before edge-10.
+        static Rated of(ClusterView view) {
+            return new Rated(
+                    view,
+                    view.state(),
+                    DIGITS.matcher(name(view))
+                            .replaceAll(digits ->
+                                    "0".repeat(Math.max(0, 9 - digits.group().length())) + digits.group()));
+        }
+    }
 
     static OverviewPage of(Board board, Viewer viewer, Call call, Instant now) {
         var all = board.clusters().stream()
                 .filter(view -> viewer.sees(view.inventory().name()))
-                .map(view -> new Rated(view, view.state()))
+                .map(Rated::of)
                 .sorted(Comparator.comparing(Rated::state)
                         .thenComparingInt(rated -> tolerance(rated.view()))
-                        .thenComparing(rated -> name(rated.view())))
+                        .thenComparing(Rated::order))
                 .toList();
         var query = Search.of(call);
         var state = call.query("state").orElse("");

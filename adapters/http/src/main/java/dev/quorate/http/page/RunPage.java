@@ -163,7 +163,7 @@ record RunPage(
         var event = told.entry().event();
         return new Logged(
                 Utc.clock(told.entry().at()).replace(" UTC", ""),
-                Escaped.cut(veil.apply(told.line()), LONGEST_LINE),
+                Escaped.cut(veil.apply(told.line()).replace('\n', ' '), LONGEST_LINE),
                 event instanceof RunEvent.Heard || event instanceof RunEvent.Spilled);
     }
 }
