@@ -34,6 +34,7 @@ start_apiserver() {
     --service-cluster-ip-range=10.96.0.0/24 --service-account-issuer=https://lab.invalid \
     --service-account-key-file="$work/accounts.key" --service-account-signing-key-file="$work/accounts.key" >"$work/apiserver.log" 2>&1 </dev/null &
   apiserver=$!
+  disown
   within 180 kube /readyz || stop 2 "kube-apiserver did not get ready: $(tail -n 3 "$work/apiserver.log")"
 }
 
