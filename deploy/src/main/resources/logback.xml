@@ -15,6 +15,8 @@
   <logger name="io.netty.util.internal.MacAddressUtil" level="error"/>
   <!-- It warns of each connection to a frozen member, which a finding reports once. -->
   <logger name="io.netty.handler.ssl.SslHandler" level="error"/>
+  <!-- A test write asks for many leases and hangs up at the first answer. It warns twice for each of the others. -->
+  <logger name="io.etcd.jetcd.impl.LeaseImpl" level="error"/>
   <root level="warn">
     <appender-ref ref="stderr"/>
   </root>
