@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154  # prepare.bash has `tools`
+# shellcheck shell=bash disable=SC2154  # prepare.bash has `tools` and `root`, and care.bash has `upgrade_to`
 # Fetches the clients into the user's cache. They are only unpacked, because installing them would start services.
 
 kube_apiserver=$tools/kubernetes-1.34.3/kube-apiserver
@@ -10,6 +10,7 @@ fetch_for() { # STORY
     command -v "$tool" >/dev/null || install_missing "$tool" || stop 2 "$tool is needed: install it and call me again."
   done
   if [[ $1 == patroni-* ]]; then fetch_patroni; else fetch_kube_apiserver; fi
+  [[ $1 != *-care ]] || "$root/deploy/tools/etcd-binary" etcd "$upgrade_to" >/dev/null
 }
 
 fetch_kube_apiserver() (

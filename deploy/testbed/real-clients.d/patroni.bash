@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154  # the other parts have `work`, `lab`, `members` and `near`
-# Two Patroni nodes with PostgreSQL, which log in to the lab's etcd with a password. All timeouts are Patroni's defaults.
+# Two Patroni nodes with PostgreSQL on the lab's etcd. They log in if it has a password. All timeouts are Patroni's defaults.
 
 # The life of the leader's key. A primary that cannot renew it has stepped down by then.
 patroni_ttl=30
@@ -17,17 +17,19 @@ start_patroni() {
   sql 1 'create table trial (number bigint primary key)'
   start_node 2
   within 120 node_is 2 replica || stop 2 "Patroni has no replica: $(tail -n 3 "$work/patroni2.log")"
+  started=$(sql 1 'select pg_postmaster_start_time()')
   start_writing insert
 }
 
 start_node() { # NODE
-  local folder=$work/patroni hosts
+  local folder=$work/patroni hosts login=''
+  [[ ! -e $lab/etcd-password ]] || login=", username: root, password: \"$(<"$lab/etcd-password")\""
   hosts=$(printf '%s:2379,' "${members[@]}")
   cat >"$folder/$1.yaml" <<END
 scope: trial
 name: node$1
 restapi: {listen: "$near:801$1", connect_address: "$near:801$1"}
-etcd3: {hosts: "${hosts%,}", username: root, password: "$(<"$lab/etcd-password")"}
+etcd3: {hosts: "${hosts%,}"$login}
 bootstrap:
   dcs: {ttl: $patroni_ttl, loop_wait: 10, retry_timeout: 10}
   initdb: [no-sync]
@@ -61,14 +63,14 @@ member_of_primary() { ss -Htnp state established 'dport = :2379' | grep -F "pid=
 
 has_all_rows() { sql "$1" 'select number from trial' >"$work/rows$1" && (($(lacking "$work/owed" "$work/rows$1") == 0)); } # NODE
 
-check_patroni() { # STORY STARTED: when the primary's PostgreSQL started
+check_patroni() { # STORY FROM-LINE
   local node member leader
   tell "watching Patroni for $patroni_ttl s"
   sleep "$patroni_ttl"
   stop_writing
   ! grep -im1 demot "$work/patroni1.log" || ends_wrong "the primary was demoted."
   { node_is 1 primary && node_is 2 replica; } || ends_wrong "the nodes do not have their roles any more."
-  [[ $(sql 1 'select pg_postmaster_start_time()') == "$2" ]] || ends_wrong "the primary was restarted."
+  [[ $(sql 1 'select pg_postmaster_start_time()') == "$started" ]] || ends_wrong "the primary was restarted."
   [[ ! -s $work/refused.log ]] || ends_wrong "an insert failed: $(head -n 1 "$work/refused.log")"
   cut -d' ' -f1 "$work/acknowledged" >"$work/owed"
   for node in 1 2; do within 30 has_all_rows "$node" || ends_wrong "node$node lacks $(lacking "$work/owed" "$work/rows$node") acknowledged inserts."; done
@@ -76,5 +78,5 @@ check_patroni() { # STORY STARTED: when the primary's PostgreSQL started
     leader=$(range_on "$member" '{key: "/service/trial/leader"}' | jq -r '.kvs[]?.value | @base64d') || true
     [[ $leader == node1 ]] || ends_wrong "$member has '$leader' as Patroni's leader, not node1."
   done
-  add_row "$1" "$(lacking "$work/owed" "$work/rows1")" 0 0
+  add_row "$1" "$(lacking "$work/owed" "$work/rows1")" 0 "$2"
 }

@@ -53,13 +53,12 @@ repair_from_snapshot() { # WRITES-BEFORE-THE-SNAPSHOT
 
 # With the suite's own etcd, which is as old as its Patroni.
 story_patroni_replace() {
-  local started member
+  local member
   set_stage --auth
   start_patroni
-  started=$(sql 1 'select pg_postmaster_start_time()')
   member=$(within 30 member_of_primary) || stop 2 "the primary has no connection to etcd."
   replace_wiped "$member"
-  check_patroni patroni-replace "$started"
+  check_patroni patroni-replace 0
 }
 
 story_busy_replace() {
@@ -69,4 +68,33 @@ story_busy_replace() {
   deploy_lab load stop >/dev/null
   deploy_lab load check || ends_wrong "a member lacks writes of the lab's own load."
   check_kubernetes busy-replace 0
+}
+
+# One client lives through all three acts, and is checked after each.
+care_under() { # NAME WRITE CHECK COMPACT
+  local from
+  defragment "$4"
+  "$3" "$1, defragment cluster" 0
+  from=$(($(acknowledged) + 1))
+  start_writing "$2"
+  free_space
+  "$3" "$1, free space" "$from"
+  from=$(($(acknowledged) + 1))
+  start_writing "$2"
+  upgrade
+  "$3" "$1, restart members" "$from"
+}
+
+# kube-apiserver compacts by itself.
+story_kube_care() {
+  set_stage_for_care
+  start_apiserver
+  care_under kube-care create_config_map check_kubernetes true
+}
+
+# Without authentication: with it, the new etcd needs Patroni 4.1.1, as the card says.
+story_patroni_care() {
+  set_stage_for_care
+  start_patroni
+  care_under patroni-care insert check_patroni compact
 }
