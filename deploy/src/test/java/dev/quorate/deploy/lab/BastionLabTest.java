@@ -3,13 +3,22 @@ package dev.quorate.deploy.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.host.SshHosts;
+import dev.quorate.host.SshSettings;
+import dev.quorate.host.SshSettings.Keys;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +87,115 @@ final class BastionLabTest {
                 .doesNotContain("recover cluster", "replace member", "host-unreachable");
         var recovery = bot.says("alice", "recover cluster from 10.0.1.1 lost 10.0.1.2,10.0.1.3 because I see nothing");
         assertThat(recovery.only("refusal").toString()).contains("jump host");
+    }
+
+    @Test
+    void init_finds_the_way_in_the_ssh_config_and_its_command_lets_the_bot_in()
+            throws IOException, InterruptedException {
+        Files.writeString(Files.createDirectory(folder.resolve(".ssh")).resolve("config"), """
+            Host gate
+              HostName 10.0.1.4
+            Host 10.0.1.*
+              ProxyJump gate
+            Host *
+              User core
+              IdentityFile %1$s/id_ed25519
+              UserKnownHostsFile %1$s/known_hosts
+            """.formatted(Lab.STATE));
+        var script = """
+            set -e -o pipefail
+            quorate=$1/deploy/quorate lab=$2
+            cd
+            "$quorate" init 10.0.1.1 --config quorate.yaml --people alice,bob --cacert "$lab/ca.pem" --cert "$lab/bot.pem" \\
+              --key "$lab/bot.key" --trust "$(ssh-keygen -lf "$lab/known_hosts" | cut -d' ' -f2 | paste -sd,)" | tee said
+            ssh() { command ssh -nF ~/.ssh/config "$@"; }
+            eval "$(grep '^  for host' said)"
+            """;
+        try (var person = Program.start(
+                Map.of("HOME", folder.toString(), "QUORATE_JAVA_OPTIONS", "-Dquorate.cold=true"),
+                List.of("bash", "-c", script, "bash", Lab.checkout().toString(), Lab.STATE.toString()))) {
+            var ended = person.end(SOON.multipliedBy(2));
+            assertThat(ended.code()).as("%s", ended).isZero();
+        }
+        try (var check = LabBot.quorate(
+                "check", "--config", folder.resolve("quorate.yaml").toString())) {
+            assertThat(check.end(SOON).text()).contains("`replace member` would work for 10.0.1.1, 10.0.1.2, 10.0.1.3");
+        }
+        assertThat(Lab.file(1, "home/quorate-bot/.ssh/authorized_keys"))
+                .content()
+                .contains("restrict,from=\"10.0.1.4\" ");
+        assertThat(Lab.file(4, "home/quorate-jump/.ssh/authorized_keys"))
+                .content()
+                .contains("restrict,from=\"10.0.1.254\",command=\"false\"");
+    }
+
+    @Test
+    void a_key_logs_in_with_its_passphrase_or_from_an_agent() throws IOException, InterruptedException {
+        for (var type : List.of("ed25519", "rsa")) {
+            var key = folder.resolve(type);
+            var passphrase = folder.resolve("passphrase");
+            shell("ssh-keygen -qt " + type + " -N 'open up ' -f " + type + "; echo 'open up ' >passphrase");
+            authorize(Files.readString(folder.resolve(type + ".pub")));
+            assertThat(refusal(new Keys(Optional.of(key), Optional.of(passphrase), Optional.empty())))
+                    .isEmpty();
+            assertThat(refusal(Keys.in(key))).contains("cannot be used");
+        }
+        var socket = folder.resolve("agent");
+        var ofAgent = new Keys(Optional.empty(), Optional.empty(), Optional.of(socket));
+        assertThat(refusal(ofAgent)).contains("does not answer");
+        try (var _ = Program.start(Map.of(), List.of("ssh-agent", "-D", "-a", socket.toString()))) {
+            Await.holds("the agent's socket", SOON, () -> Files.exists(socket));
+            for (var type : List.of("ed25519", "rsa")) {
+                shell("ssh-keygen -qp -P 'open up ' -N '' -f " + type + "; ssh-add -D; ssh-add " + type);
+                assertThat(refusal(ofAgent)).as(type).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void a_certificate_logs_in_says_when_it_has_expired_and_falls_back_to_its_key()
+            throws IOException, InterruptedException {
+        shell("for name in trusted foreign; do ssh-keygen -qt ed25519 -N '' -f $name; done");
+        authorize("cert-authority " + Files.readString(folder.resolve("trusted.pub")));
+        for (var type : List.of("ed25519", "rsa")) {
+            var keys = Keys.in(folder.resolve(type));
+            var sign = "ssh-keygen -q -I bot -n core -s %s " + type + ".pub";
+            shell("ssh-keygen -qt " + type + " -N '' -f " + type + "; " + sign.formatted("trusted"));
+            assertThat(refusal(keys)).as(type).isEmpty();
+            shell(sign.formatted("trusted -V -2h:-1h"));
+            assertThat(refusal(keys)).contains("-cert.pub expired at");
+            authorize(Files.readString(folder.resolve(type + ".pub")));
+            assertThat(refusal(keys)).as(type).isEmpty();
+            shell(sign.formatted("foreign"));
+            assertThat(refusal(keys)).as(type).isEmpty();
+        }
+    }
+
+    private void shell(String line) throws InterruptedException {
+        var ended = Program.run(
+                Map.of("SSH_AUTH_SOCK", folder.resolve("agent").toString()),
+                SOON,
+                "sh",
+                "-ec",
+                "umask 077; cd \"$0\"; " + line,
+                folder.toString());
+        assertThat(ended.code()).as("%s", ended).isZero();
+    }
+
+    private static void authorize(String line) throws IOException {
+        Files.writeString(Lab.file(4, "home/core/.ssh/authorized_keys"), "\n" + line, StandardOpenOption.APPEND);
+    }
+
+    /// Logs in on the bastion. Empty if that works.
+    private static String refusal(Keys keys) {
+        var bastion = new Address("10.0.1.4");
+        var login =
+                new SshSettings.Login(bastion, 22, "core", keys, Lab.STATE.resolve("known_hosts"), Optional.empty());
+        try (var hosts = new SshHosts(new SshSettings(_ -> login, Map.of()), new SshHostsLabTest.WallClock())) {
+            return hosts.look(bastion, Optional.empty(), SOON) instanceof HostView.Unreached unreached
+                    ? unreached.why()
+                    : "";
+        }
     }
 
     @Test
