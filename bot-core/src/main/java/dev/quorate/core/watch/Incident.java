@@ -38,8 +38,9 @@ record Incident(
         return ended.isEmpty();
     }
 
+    /// An alert that etcd does not bear out joins any open message, but is not the return of a real failure.
     boolean knows(String mark) {
-        return marks.contains(mark) || mark.equals(Trouble.ONLY_ALERTS);
+        return mark.equals(Trouble.ONLY_ALERTS) ? isOpen() || marks.equals(Set.of(mark)) : marks.contains(mark);
     }
 
     Incident back(Instant at) {

@@ -88,6 +88,19 @@ final class AlertsTest {
     }
 
     @Test
+    void a_failing_scrape_soon_after_a_repair_does_not_reopen_that_message() throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(60);
+        bot.cluster().revive(2);
+        bot.seconds(60);
+        var repaired = bot.message();
+        sends(down(1, true, bot.clock.now()));
+        assertThat(bot.messages()).hasSize(2).startsWith(repaired);
+        assertThat(bot.messages().getLast().text()).contains("its scrape fails").doesNotContain("comes and goes");
+        assertThat(bot.messages().getLast().calls()).isEmpty();
+    }
+
+    @Test
     void a_member_that_dies_under_a_false_alert_calls_people() throws InterruptedException {
         sends(down(1, true, bot.clock.now()));
         bot.cluster().kill(2);
