@@ -14,6 +14,7 @@ import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.run.Absence;
 import dev.quorate.core.run.Drift;
+import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -50,6 +51,14 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 && progress.touched()
                 && !progress.mark().isBack()
                 && progress.pointsPassed().isEmpty()) {
+            if (wasAway()) {
+                // A person may have done the rest by hand, or the bot itself in a part of the record that is lost.
+                // An undo would then stop a working cluster and set its data aside.
+                var why = "The cluster got a quorum while I was away. Somebody may have finished this run, so I"
+                        + " neither continue nor undo it. Say `diagnose` to see what is left.";
+                ledger.append(run, new RunEvent.Closed(RunState.FAILED, why));
+                return false;
+            }
             // Clients write again, and nobody has approved the loss of that.
             ledger.append(
                     run,
@@ -69,6 +78,14 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
         return (Drift.isForGood(strange) && progress.touched())
                 ? needsPerson(Sentences.lines(why, HaltedRunText.of(progress)), false)
                 : halt(progress, why);
+    }
+
+    /// Whether the bot has been away since the run last acted.
+    private boolean wasAway() {
+        return ledger.journal().entries(run).reversed().stream()
+                .map(Entry::event)
+                .takeWhile(event -> !(event instanceof RunEvent.Acted))
+                .anyMatch(RunEvent.Recovered.class::isInstance);
     }
 
     /// Before anything was changed the plan is simply void; later a person has to decide.

@@ -1,0 +1,148 @@
+package dev.quorate.deploy.crash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.approval.Rule;
+import dev.quorate.core.engine.Continuity;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.People.Account;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.ScriptedChat;
+import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.run.Entry;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.core.run.RunState;
+import dev.quorate.deploy.kept.KeptCluster;
+import dev.quorate.runbooks.Runbooks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// A run has finished, and the record is put back to a moment at which it was under way.
+@Tag("slow")
+final class OlderRecordTest {
+    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Place ROOM = new Place("console:ops", "t1");
+    private static final Rule RULE = new Rule(1, Set.of("etcd-oncall"), Duration.ofMinutes(15), false, false);
+
+    @TempDir
+    Path folder;
+
+    private final SettableClock clock = new SettableClock(Instant.parse("2026-11-22T02:11:40Z"));
+
+    @ParameterizedTest
+    @EnumSource(names = {"REPLACE_DEAD", "RECOVER_LONE_SURVIVOR", "RESTORE_FROM_SNAPSHOT"})
+    void the_repaired_cluster_is_not_stopped_and_keeps_its_data(Operation operation) throws Exception {
+        var world = new StateFolder(folder, operation).cluster(clock);
+        operation.inject(world);
+        var whole = finished(operation, world);
+        clock.advance(Duration.ofHours(1));
+        var cluster = world.simulated();
+
+        for (var last : whole.stream()
+                .filter(entry -> entry.event() instanceof RunEvent.Intended)
+                .toList()) {
+            var copy = whole.subList(0, (int) last.sequence());
+            var before = cluster.acts().size();
+            try (var bot = new Restarted(copy, world, Continuity.UNKNOWN)) {
+                bot.orders("retry");
+            }
+            try (var bot = new Restarted(copy, world, Continuity.WENT_BACK)) {
+                bot.orders("abort");
+            }
+            // Unmasking a unit that runs changes nothing.
+            assertThat(cluster.acts().stream().skip(before))
+                    .as("after %s", last.event())
+                    .allMatch(act -> act.startsWith("Unmask"));
+        }
+    }
+
+    private List<Entry> finished(Operation operation, KeptCluster cluster) throws InterruptedException {
+        try (var bot = new Restarted(List.of(), cluster, Continuity.UNKNOWN)) {
+            bot.says("alice", operation.ask() + " because it is time");
+            bot.chat.await(Notice.CardShown.class::isInstance, SOON);
+            bot.orders("approve " + bot.run().digest().brief() + " on prod-eu");
+            assertThat(bot.run().state()).isEqualTo(RunState.DONE);
+            return StateFolder.entries(bot.journal);
+        }
+    }
+
+    private final class Restarted implements AutoCloseable {
+        private final MemoryJournal journal = new MemoryJournal();
+        private final ScriptedChat chat = new ScriptedChat("console");
+        private final Engine engine;
+
+        Restarted(List<Entry> record, KeptCluster cluster, Continuity continuity) throws InterruptedException {
+            record.forEach(entry -> journal.append(entry.run(), entry.sequence() - 1, entry.at(), entry.event()));
+            engine = new Engine(new Parts(
+                    List.of(cluster.watched(List.of(ROOM.room()))),
+                    Runbooks.all(),
+                    new Policy(Map.of(Risk.CHANGING, RULE, Risk.DESTRUCTIVE, RULE, Risk.DISASTER, RULE)),
+                    new Roster(Map.of(
+                            new Account("unix", "alice"), new Person("alice", RULE.from()),
+                            new Account("unix", "bob"), new Person("bob", RULE.from()))),
+                    journal.store(),
+                    clock));
+            engine.connect(List.of(chat));
+            engine.recover(continuity);
+            if (!record.isEmpty()) {
+                chat.await(notice -> isRest(notice) && run().state() != RunState.RUNNING, SOON);
+            }
+        }
+
+        void says(String who, String text) {
+            engine.handle(new Incoming(new Account("unix", who), ROOM, text));
+        }
+
+        /// Returns when the order has been refused, or the run rests again.
+        void orders(String text) throws InterruptedException {
+            var before = run();
+            if (!before.state().over()) {
+                var refusals = refusals();
+                says("bob", text);
+                chat.await(
+                        notice -> isRest(notice)
+                                && (refusals() > refusals
+                                        || (run().sequence() > before.sequence() + 1
+                                                && run().state() != RunState.RUNNING)),
+                        SOON);
+            }
+        }
+
+        private static boolean isRest(Notice notice) {
+            return notice instanceof Notice.Refused
+                    || (notice instanceof Notice.RunChanged run && run.state() != RunState.RUNNING);
+        }
+
+        private long refusals() {
+            return chat.told().stream()
+                    .filter(told -> told.notice() instanceof Notice.Refused)
+                    .count();
+        }
+
+        Progress run() {
+            return Progress.of(StateFolder.entries(journal));
+        }
+
+        @Override
+        public void close() {
+            engine.close();
+        }
+    }
+}
