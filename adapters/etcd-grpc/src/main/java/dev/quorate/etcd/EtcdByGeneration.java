@@ -47,6 +47,7 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
     /// A silence counts against the member only if the way to it is open.
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
+        tunnel.ifPresent(way -> way.awaitLogins(endpoint));
         var view = lookInItsApi(endpoint, deadline);
         return view instanceof EndpointView.Silent(_, var evidence, var kind, _)
                         && (kind == Silence.TIMEOUT || kind == Silence.TLS || kind == Silence.OTHER)

@@ -122,6 +122,23 @@ final class Forwarder implements IdleConnections.Connection {
                 "Check that it can resolve and reach " + target + ".")));
     }
 
+    /// Gives each sshd on the way its own time for the login. Returns whether all are connected.
+    boolean awaitLogins() {
+        if (!jump.map(Forwarder::awaitLogins).orElse(true)) {
+            return false;
+        }
+        CompletableFuture<Dialer.Dialed> current;
+        synchronized (this) {
+            if (lastFailure.isPresent()) {
+                return false;
+            }
+            current = dialing();
+        }
+        return outcome(current, Deadline.in(LOGIN))
+                .filter(Dialer.Open.class::isInstance)
+                .isPresent();
+    }
+
     /// Finds out whether this sshd or one before it is why something behind it was silent.
     Optional<Answer.NotSent> trouble() {
         return jump.flatMap(Forwarder::trouble).or(() -> ownTrouble().map(this::blamed));

@@ -59,7 +59,7 @@ public final class SshTunnel implements Tunnel {
     @Override
     public Socket open(Url endpoint, Duration deadline) throws IOException {
         var until = Deadline.in(deadline);
-        var from = end == End.JUMP ? jump(endpoint) : Optional.of(host(endpoint.address()));
+        var from = last(endpoint);
         try {
             return from.isPresent()
                     ? from.get().open(farEnd(endpoint).address(), endpoint.port(), until)
@@ -77,6 +77,15 @@ public final class SshTunnel implements Tunnel {
     @Override
     public Optional<String> trouble(Url endpoint) {
         return jump(endpoint).flatMap(Forwarder::trouble).map(Answer.NotSent::why);
+    }
+
+    @Override
+    public void awaitLogins(Url endpoint) {
+        last(endpoint).ifPresent(Forwarder::awaitLogins);
+    }
+
+    private Optional<Forwarder> last(Url endpoint) {
+        return end == End.JUMP ? jump(endpoint) : Optional.of(host(endpoint.address()));
     }
 
     private Optional<Forwarder> jump(Url endpoint) {
