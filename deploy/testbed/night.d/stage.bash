@@ -111,7 +111,7 @@ listen() {
     "$lab/chat.sock" '{"room": "ops", "as": "carol"}' >"$work/room.json" &
   listener=$!
   started+=("$listener")
-  awaits 60 "carol in the room" grep -q carol "$work/room.json"
+  awaits 60 "carol in the room" grep -qs carol "$work/room.json"
 }
 
 # Prints the newest version of a message of the watch in one of these states. The last line may be half written.
