@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
@@ -35,6 +36,14 @@ final class NextStart implements Detector {
             "restart-without-data",
             "The data directory in the settings does not hold the member's log, or etcd may not write there.",
             "Correct the setting, the mount or the owner.");
+    private static final Code KEY = new Code(
+            "certificate-unusable",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd runs, and every new TLS connection to it fails.",
+            "A certificate's file is broken, or its key belongs to another.",
+            "Put both in place. etcd needs no restart.");
+
     static final Code UNLOADED = new Code(
             "unit-not-reloaded",
             Layer.PROCESS,
@@ -56,15 +65,29 @@ final class NextStart implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(FILE, SETTING, VERSION, DATA, UNLOADED, READY);
+        return List.of(FILE, SETTING, VERSION, DATA, KEY, UNLOADED, READY);
     }
 
     @Override
     public List<Finding> in(ClusterState seen) {
         return ExaminedHost.all(seen)
-                .filter(host -> host.isUp() && host.isMember())
-                .flatMap(host -> host.unit().stream().flatMap(unit -> on(host, unit)))
+                .filter(ExaminedHost::isMember)
+                .flatMap(
+                        host -> host.isUp() ? host.unit().stream().flatMap(unit -> on(host, unit)) : key(host).stream())
                 .toList();
+    }
+
+    /// Of a member that cannot be reached, only the keys were tried.
+    private static Optional<Finding> key(ExaminedHost host) {
+        return host.exam()
+                .flatMap(HostExam::nextStart)
+                .filter(_ -> host.endpoints().allMatch(EndpointView.Silent.class::isInstance))
+                .flatMap(trial -> trial.lacks().stream().findFirst())
+                .map(lack -> KEY.on(
+                                host.address(),
+                                "etcd on " + host.address() + " takes no new connection: " + lack.why() + ".")
+                        .meaning("That harms no data. Do not restart etcd: it would not come back.")
+                        .curedBy(new Cure.ByHand(lack.cure())));
     }
 
     /// The first cause often brings on the later ones: a missing file of settings also hides the data directory.

@@ -3,6 +3,8 @@ package dev.quorate.core.observe;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Contact;
+import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
@@ -36,7 +38,7 @@ record NextStarts(Watched cluster, Clock clock) {
     private static final long MOST_BYTES = 512L << 20;
 
     ClusterState forQuestion(ClusterState seen, Examiner.Reading meanwhile) throws InterruptedException {
-        return examined(seen, running(seen), false, meanwhile);
+        return withKeys(examined(seen, running(seen), false, meanwhile), BRIEFLY);
     }
 
     /// For the second answer to a question: tries again, and for longer, where a host was too slow for the first.
@@ -68,10 +70,40 @@ record NextStarts(Watched cluster, Clock clock) {
         if (focus.isPresent()) {
             return hosts.isEmpty() ? seen : examined(seen, hosts, true, meanwhile);
         }
-        var tried = examined(seen, hosts, true, meanwhile);
+        var tried = withKeys(examined(seen, hosts, true, meanwhile), PATIENTLY);
         var lists = new HashMap<Address, StartTrial>();
         hosts.forEach(host -> storedMembers(host, seen).ifPresent(trial -> lists.put(host, trial)));
         return noted(tried, Map.of(), lists);
+    }
+
+    /// etcd reads its key at each handshake. With a wrong one it runs on, and only somebody new finds it down.
+    private ClusterState withKeys(ClusterState seen, Duration deadline) {
+        var trials = new HashMap<Address, StartTrial>();
+        for (var view : seen.endpoints()) {
+            var host = view.endpoint().address();
+            if (view instanceof EndpointView.Silent silent
+                    && (silent.kind() == EndpointView.Silence.TLS || silent.kind() == EndpointView.Silence.OTHER)
+                    && seen.exam()
+                            .of(view.endpoint())
+                            .filter(vitals -> vitals.clientPort() instanceof Contact.Tls)
+                            .isEmpty()) {
+                var keys = seen.unit(host).filter(HostView.UnitFacts::running).stream()
+                        .flatMap(unit -> new StartNeeds(host, unit).all(false).stream())
+                        .filter(Probe.KeyPair.class::isInstance)
+                        .toList();
+                if (!keys.isEmpty()) {
+                    trials.put(host, StartNeeds.judge(keys, cluster.hosts().probe(host, keys, deadline)));
+                }
+            }
+        }
+        // What was found must not get lost with an examination that came too late.
+        var bare = new HashMap<Address, HostExam>();
+        trials.forEach((host, trial) -> {
+            if (!trial.lacks().isEmpty() && seen.exam().of(host).isEmpty()) {
+                bare.put(host, new HostExam(List.of()));
+            }
+        });
+        return noted(seen, bare, trials);
     }
 
     private static List<Address> running(ClusterState seen) {
