@@ -69,8 +69,10 @@ public final class EtcdByGeneration implements EtcdPort, AutoCloseable {
         if (!isInDoubt(view, before)) {
             return view;
         }
+        // If `/version` answers, a handshake has just worked. The one before may have tried to resume a bad session.
+        var handshakeFailed = view instanceof EndpointView.Silent silent && silent.kind() == Silence.TLS;
         return detectGeneration(endpoint, time.left().dividedBy(2))
-                .filter(now -> now != before)
+                .filter(now -> now != before || handshakeFailed)
                 .map(now -> port(now).look(endpoint, time.left()))
                 .orElse(view);
     }
