@@ -42,6 +42,7 @@ make_database() { # MEGABYTES
   "$work/load" fill "$work/large.db" "$1"
 }
 
+# shellcheck disable=SC2120 # only some benchmarks pass flags
 restore_cluster() { # FLAG... of etcdutl
   local host
   deploy_lab break all kill >/dev/null
