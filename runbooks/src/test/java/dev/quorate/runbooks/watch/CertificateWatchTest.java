@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 final class CertificateWatchTest {
 
     private static Credentials own(String name) throws IOException {
-        try (var file =
-                CertificateChain.class.getResourceAsStream("/dev/quorate/core/detect/certificates/" + name + ".pem")) {
+        try (var file = CertificateWatchTest.class.getResourceAsStream(name + ".pem")) {
             var chain = CertificateChain.parse(
                     new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.US_ASCII));
             var pem = new Credentials.Pem("/etc/quorate/bot.pem", chain);

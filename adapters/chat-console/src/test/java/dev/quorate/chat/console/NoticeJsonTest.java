@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.contract.Reports;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Place;
@@ -74,6 +75,14 @@ final class NoticeJsonTest {
                 Map.entry("diagnosis", new Notice.Reported(Reports.quoting("no space left on device"))),
                 Map.entry("answer", new Notice.Answered("10.0.1.1 leads\nten \u202eseven")),
                 Map.entry("preview", Samples.previewed()),
+                Map.entry(
+                        "incident",
+                        new Notice.Incident(
+                                "prod/members/1",
+                                "prod",
+                                Notice.Incident.Stage.BEGUN,
+                                Report.of(List.of(Report.Row.headline("prod is degraded."))),
+                                List.of("alice"))),
                 Map.entry(
                         "error",
                         new Notice.Broken(

@@ -57,7 +57,7 @@ final class ThreadTest {
     void progress_wakes_nobody_and_what_a_person_must_know_does() {
         for (var notice : notices()) {
             var wakes = switch (notice) {
-                case Notice.Refused _, Notice.RunChanged _, Notice.Broken _ -> true;
+                case Notice.Refused _, Notice.RunChanged _, Notice.Broken _, Notice.Incident _ -> true;
                 case Notice.VoteCast vote -> !vote.counted();
                 default -> false;
             };
@@ -243,6 +243,12 @@ final class ThreadTest {
                 new Notice.HealthSeen("", true, "prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Answered("prod-eu is healthy\n  healthy  10.0.1.1\n  healthy  10.0.1.3"),
                 new Notice.Reported(Reports.quoting("no space left on device")),
+                new Notice.Incident(
+                        "prod/members/1",
+                        "prod",
+                        Notice.Incident.Stage.BEGUN,
+                        Reports.quoting("no space left on device"),
+                        List.of(BOB)),
                 new Notice.Offered("I do not know that.", List.of("health", "members")),
                 new Notice.AlreadyAsked(Scenes.waiting(Scenes.replace(), Scenes.ONE)),
                 new Notice.Timed(
