@@ -48,7 +48,12 @@ record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService t
                 .filter(view -> isLate(view, first) && !known.has(view.endpoint(), clock.elapsed()))
                 .map(EndpointView::endpoint)
                 .toList();
-        var again = secondDeadline(doubtful, endpoints, visits);
+        var asked = first.stream()
+                .filter(view ->
+                        !(view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TUNNEL))
+                .map(EndpointView::endpoint)
+                .toList();
+        var again = secondDeadline(doubtful, asked, visits);
         var views = again.isZero() ? first : better(first, askOnce(endpoints, again));
         // If all are late, the cause may well be the bot's: it has just started, or its machine is overloaded.
         var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
