@@ -48,6 +48,7 @@ final class FreshMachineTest {
         program("bin/mvn", "echo mvn \"$@\"");
         program("bin/apt-get", "exit 1");
         program("deploy/tools/backup-tool", "echo /bin/true");
+        program("deploy/tools/prometheus-binary", "echo /bin/true");
     }
 
     private void program(String name, String does) throws IOException {
