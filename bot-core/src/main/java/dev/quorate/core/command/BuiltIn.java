@@ -9,7 +9,7 @@ final class BuiltIn {
     static final List<Command> ALL = List.of(
             Command.of(
                     "preview COMMAND:COMMAND",
-                    "show a plan with all its commands; nobody is asked to approve it",
+                    "show a plan with all its commands, without a vote",
                     new Command.Previews()),
             Command.of("approve PLAN:PLAN", "say yes to a plan that somebody else asked for", new Command.Approves()),
             Command.of("deny PLAN:PLAN because REASON:REASON", "say no to a plan", new Command.Denies()),
@@ -22,22 +22,16 @@ final class BuiltIn {
                     "abort PLAN:PLAN?",
                     "end a halted run, and undo the steps that can be undone",
                     new Command.Orders(Order.ABORT)),
-            Command.of(
-                    "quiet TIME:TIME",
-                    "call nobody about this cluster for a time, as in 2h; `quiet off` ends that",
-                    new Command.Quiets()),
+            Command.of("quiet TIME:TIME", "call nobody for a time, as in 2h, or `off`", new Command.Quiets()),
             Command.of("status RUN:RUN?", "open plans and runs, or one of them", new Command.Questions(Kind.STATUS)),
-            Command.of(
-                    "brief RUN:RUN?",
-                    "for somebody who joins late: what was done, and what comes next",
-                    new Command.Questions(Kind.BRIEF)),
+            Command.of("brief RUN:RUN?", "what was done, and what comes next", new Command.Questions(Kind.BRIEF)),
             Command.of(
                     "history",
                     "the last plans: who asked, who approved, how they ended",
                     new Command.Questions(Kind.HISTORY)),
             Command.of(
                     "check upgrade VERSION:VERSION",
-                    "whether an upgrade of etcd will work, or what to do first",
+                    "whether an upgrade of etcd will work",
                     new Command.Questions(Kind.UPGRADE)),
             Command.of("clusters", "the clusters of this room", new Command.Questions(Kind.CLUSTERS)),
             Command.of("page", "a link to the web page, which only you see", new Command.Questions(Kind.PAGE)),

@@ -37,7 +37,7 @@ record CertificateList() implements Question {
 
     @Override
     public String summary() {
-        return "the days left for each member's certificates, the authority and the bot's own";
+        return "the days left for each certificate";
     }
 
     @Override

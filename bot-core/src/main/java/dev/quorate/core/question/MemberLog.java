@@ -33,7 +33,7 @@ record MemberLog() implements Question {
 
     @Override
     public String summary() {
-        return "the last errors and the last lines of a member's log";
+        return "the last errors and lines of a member's log";
     }
 
     @Override

@@ -26,7 +26,7 @@ record SnapshotList() implements Question {
 
     @Override
     public String summary() {
-        return "the snapshots that I have: name, age, size, revision, proof and places";
+        return "my snapshots, with their age, proof and places";
     }
 
     @Override

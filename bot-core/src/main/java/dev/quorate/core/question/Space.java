@@ -34,7 +34,7 @@ record Space() implements Question {
 
     @Override
     public String summary() {
-        return "what fills the database, by key prefix, and what would help";
+        return "what fills the database, and what would help";
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class RestartMembers implements Runbook {
 
     @Override
     public String summary() {
-        return "restart one member at a time, the leader last; upgrades if a newer etcd is installed";
+        return "restart or upgrade one member at a time, the leader last";
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class FixOwner implements Runbook {
 
     @Override
     public String summary() {
-        return "give a member's data back to the user that etcd runs as, compare it, start etcd";
+        return "give a member's data back to etcd's user, and start etcd";
     }
 
     @Override

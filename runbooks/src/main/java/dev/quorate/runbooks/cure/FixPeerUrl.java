@@ -44,7 +44,7 @@ public final class FixPeerUrl implements Runbook {
 
     @Override
     public String summary() {
-        return "correct a member's peer URL in the member list to the one in its settings";
+        return "put the peer URL of a member's settings into the member list";
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class MountDisk implements Runbook {
 
     @Override
     public String summary() {
-        return "mount a member's data disk as its host has it configured, compare the data, start etcd";
+        return "mount a member's data disk, and start etcd";
     }
 
     @Override

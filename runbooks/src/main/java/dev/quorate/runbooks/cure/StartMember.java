@@ -27,7 +27,7 @@ public final class StartMember implements Runbook {
 
     @Override
     public String summary() {
-        return "start a stopped member with the data that it has, also without a quorum";
+        return "start a stopped member, also without a quorum";
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class PromoteProxy implements Runbook {
 
     @Override
     public String summary() {
-        return "turn a proxy into a voter: stop it, add it as a learner, then promote it";
+        return "turn a proxy into a voter";
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class MoveMember implements Runbook {
 
     @Override
     public String summary() {
-        return "move a healthy voter to another host: the new one joins first, the old one leaves last";
+        return "move a healthy voter to another host; the new one joins first";
     }
 
     /// The old member is healthy, but its data may still differ from that of the others.

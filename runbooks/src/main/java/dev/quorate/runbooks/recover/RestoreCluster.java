@@ -36,7 +36,7 @@ public final class RestoreCluster implements Runbook {
 
     @Override
     public String summary() {
-        return "make a new cluster on the old hosts from a saved snapshot (its file name, or `latest`)";
+        return "make a new cluster on the old hosts from a snapshot's file, or `latest`";
     }
 
     @Override

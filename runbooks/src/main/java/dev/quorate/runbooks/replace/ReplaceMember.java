@@ -50,7 +50,7 @@ public final class ReplaceMember implements Runbook {
 
     @Override
     public String summary() {
-        return "replace a failed member on its own host: remove it, bring it back empty, as a learner first";
+        return "remove a failed member, and bring it back empty on its host";
     }
 
     /// A healthy member may still hold other data than the others.

@@ -45,7 +45,7 @@ public final class ReplaceMembers implements Runbook {
 
     @Override
     public String summary() {
-        return "replace one or more dead members, on their own hosts or on new ones";
+        return "replace dead members, also on new hosts";
     }
 
     @Override
