@@ -153,7 +153,11 @@ final class SlackStoryTest {
         var thread = slack.messages(ROOM).stream()
                 .filter(message -> message.has("bot_id"))
                 .toList();
-        assertThat(thread.getFirst().toString()).contains("Done: replace").doesNotContain("action_id", "Warning");
+        assertThat(thread.getFirst().toString())
+                .contains("Done: replace")
+                .containsOnlyOnce("action_id")
+                .contains("/runs/" + plan.run())
+                .doesNotContain("Warning");
         assertThat(thread.stream()
                         .skip(1)
                         .map(message -> message.get("text").getAsString())
