@@ -7,7 +7,6 @@ import dev.quorate.core.port.Spool;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Checkpoint;
 import dev.quorate.core.run.Entry;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Instant;
@@ -57,12 +56,8 @@ public final class MemoryJournal implements Journal {
     @Override
     public synchronized List<RunId> runs(ClusterName cluster) {
         return runs().stream()
-                .filter(run -> Progress.of(entries(run))
-                        .request()
-                        .plan()
-                        .ask()
-                        .cluster()
-                        .equals(cluster))
+                .filter(run -> entries(run).getFirst().event() instanceof RunEvent.Proposed proposed
+                        && proposed.request().plan().ask().cluster().equals(cluster))
                 .toList();
     }
 
