@@ -49,16 +49,16 @@ final class AnsibleInventoryTest {
                 etcd:
                   hosts: *m
                 """, """
-                {
-                \t"_meta": {"hostvars": {"n1": {"ip": {"__ansible_unsafe": "10.0.1.1"}}}},
-                \t"etcd": {"hosts": ["n1", "db01", "db02"]}}
-                """, """
-                [etcd]
-                n1 ansible_host="{{ net }}.{{ last | default(1) }}"
-                db0[1:2] ansible_host={{inventory_hostname}}
-                [all:vars]
-                net='10.0.1' # lab
-                """})
+                    {
+                    \t"_meta": {"hostvars": {"n1": {"ip": {"__ansible_unsafe": "10.0.1.1"}}}},
+                    \t"etcd": {"hosts": ["n1", "db01", "db02"]}}
+                    """, """
+                        [etcd]
+                        n1 ansible_host="{{ net }}.{{ last | default(1) }}"
+                        db0[1:2] ansible_host={{inventory_hostname}}
+                        [all:vars]
+                        net='10.0.1' # lab
+                        """})
     void an_inventory_gives_the_hosts_of_etcd_however_it_was_saved(String text) throws IOException, BadInventory {
         var file = folder.resolve("hosts");
         var windows = text.replace("\n", "\r\n");
