@@ -13,6 +13,10 @@ import dev.quorate.core.detect.Detectors;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -216,6 +222,41 @@ final class TlsTest {
             var findings = Detectors.in(seen);
             assertThat(findings).hasSize(1);
             return findings.getFirst().code().id() + " " + findings.getFirst().summary();
+        }
+    }
+
+    @Test
+    void a_member_that_refuses_one_handshake_is_not_taken_for_down() throws IOException {
+        var access = new EtcdAccess(tls(ours.ca(), ours), Optional.empty(), home.resolve("snapshots"));
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                var front = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                var etcd = new EtcdByGeneration(access, clock)) {
+            var _ = threads.submit(() -> refuseOnceThenRelay(front, threads));
+            assertThat(etcd.look(new Url("https", "127.0.0.1", front.getLocalPort()), DEADLINE))
+                    .isInstanceOf(EndpointView.Answered.class);
+            threads.shutdownNow();
+        }
+    }
+
+    /// The alert is decrypt_error, with which etcd refuses to resume a session.
+    private boolean refuseOnceThenRelay(ServerSocket front, ExecutorService threads) throws IOException {
+        try (var first = front.accept()) {
+            var _ = first.getInputStream().read();
+            first.getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 2, 51});
+            first.getInputStream().transferTo(OutputStream.nullOutputStream());
+        }
+        while (!front.isClosed()) {
+            var near = front.accept();
+            var far = new Socket(InetAddress.getLoopbackAddress(), endpoint().port());
+            var _ = threads.submit(() -> relay(near, far));
+            var _ = threads.submit(() -> relay(far, near));
+        }
+        return true;
+    }
+
+    private static long relay(Socket from, Socket to) throws IOException {
+        try (to) {
+            return from.getInputStream().transferTo(to.getOutputStream());
         }
     }
 
