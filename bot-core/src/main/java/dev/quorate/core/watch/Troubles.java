@@ -1,9 +1,9 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
@@ -137,9 +137,7 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
     }
 
     private boolean isDefragmenting(String host) {
-        return sight.seen().exam().endpoints().entrySet().stream()
-                .filter(entry -> entry.getKey().host().equals(host))
-                .flatMap(entry -> entry.getValue().latest().stream())
-                .anyMatch(sample -> sample.of(Metric.DEFRAGMENTING).orElse(0L) > 0);
+        return BlockedMember.endpoints(sight.seen()).stream()
+                .anyMatch(url -> url.host().equals(host));
     }
 }
