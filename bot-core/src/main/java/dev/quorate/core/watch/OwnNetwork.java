@@ -93,7 +93,7 @@ final class OwnNetwork {
 
         @Override
         public String state() {
-            return "My network works again.";
+            return "I reach the clusters again.";
         }
     }
 }
