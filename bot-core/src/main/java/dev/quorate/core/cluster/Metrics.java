@@ -27,7 +27,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     public record Series(Metric metric, MemberId peer, double upTo) {}
 
     public Metrics {
-        values = Map.copyOf(values);
+        values = new PackedSeries(values);
     }
 
     /// Reads Prometheus' text format. Empty if the text does not come from an etcd server.
@@ -96,8 +96,8 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     }
 
     Metrics minus(Metrics earlier) {
-        var gained = new HashMap<Series, Double>();
-        values.forEach((series, value) -> gained.put(series, value - earlier.values.getOrDefault(series, 0.0)));
+        var gained = new HashMap<>(values);
+        earlier.values.forEach((series, then) -> gained.computeIfPresent(series, (_, now) -> now - then));
         return new Metrics(at, gained);
     }
 
