@@ -8,6 +8,7 @@ import dev.quorate.core.layout.LateOutput;
 import dev.quorate.core.layout.Line;
 import dev.quorate.core.layout.MentionText;
 import dev.quorate.core.layout.NoticeLayout;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Sheet;
 import dev.quorate.core.layout.WholePlan;
 import dev.quorate.core.notice.Card;
@@ -19,6 +20,17 @@ import java.util.function.Function;
 
 /// A base rendering for which a chat only supplies the markup of a card and a sheet. The rest is shared.
 public abstract class SheetRendering<M> implements Rendering<M> {
+    private final Optional<PageAddress> page;
+
+    /// Cards and the watch's messages link to this page.
+    protected SheetRendering(Optional<PageAddress> page) {
+        this.page = page;
+    }
+
+    protected final Optional<Sheet.Link> linkOf(Card card) {
+        return page.map(address -> address.of(card.run()));
+    }
+
     /// `silent`: the message triggers no notification, if the chat supports that.
     protected abstract Rendered<M> sheet(Function<Budget, Sheet> sheet, boolean silent);
 
@@ -29,6 +41,10 @@ public abstract class SheetRendering<M> implements Rendering<M> {
     public Rendered<M> line(Notice notice) {
         if (notice instanceof Notice.PlanPreviewed(var card)) {
             return new Rendered<>(preview(card), Optional.of(WholePlan.document(card)));
+        }
+        if (notice instanceof Notice.Incident incident && page.isPresent()) {
+            var link = page.get().of(incident);
+            return sheet(budget -> NoticeLayout.of(notice, budget).linking(link), isQuiet(notice));
         }
         return notice instanceof Notice.CardShown(var card)
                 ? Rendered.of(card(card))

@@ -84,6 +84,12 @@ public final class Findings {
         return rank(finding) <= 1;
     }
 
+    /// Whether the finding says that the cluster itself has no quorum.
+    public static boolean isLostQuorum(Finding finding) {
+        return List.of(LostQuorum.WAITING, LostQuorum.HOSTS_AWAY, LostQuorum.LOST)
+                .contains(finding.code());
+    }
+
     public static boolean isOwnRun(Finding finding) {
         return List.of(OwnRun.HALTED, OwnRun.RUNNING).contains(finding.code());
     }

@@ -108,7 +108,7 @@ final class Answers {
                     List.of());
         } else if (question.kind() == ParsedCommand.Kind.STATUS) {
             var times = runs.stream().map(run -> run.request().expires()).toList();
-            say(incoming, status(runs) + (word.isEmpty() ? remarks(here) : ""), times);
+            say(incoming, status(runs, here) + (word.isEmpty() ? remarks(here) : ""), times);
         } else {
             brief(incoming, runs);
         }
@@ -180,10 +180,13 @@ final class Answers {
                         .collect(Collectors.joining("\n"));
     }
 
-    private static String status(List<Progress> runs) {
-        return runs.isEmpty()
+    private String status(List<Progress> runs, List<RunQueue> here) {
+        if (!runs.isEmpty()) {
+            return runs.stream().map(EventNotices::line).collect(Collectors.joining("\n"));
+        }
+        return here.stream().allMatch(queue -> watch.remarks(queue.name()).isEmpty())
                 ? "Nothing is open in this room."
-                : runs.stream().map(EventNotices::line).collect(Collectors.joining("\n"));
+                : "No plan is open in this room.";
     }
 
     /// Returns what `status` says besides the runs.

@@ -1,5 +1,6 @@
 package dev.quorate.core.layout;
 
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunId;
 
 /// Where people reach the web page: `https://quorate.example.com`, without a slash at its end.
@@ -7,6 +8,16 @@ public record PageAddress(String base) {
 
     /// The path of a run's page, without the run.
     public static final String RUNS = "/runs/";
+
+    /// The path of a cluster's page, without the cluster.
+    public static final String CLUSTERS = "/clusters/";
+
+    /// A message about the bot's own network leads to all clusters.
+    public Sheet.Link of(Notice.Incident incident) {
+        return incident.cluster().isEmpty()
+                ? new Sheet.Link("Open the page", base + "/")
+                : new Sheet.Link("Open the cluster's page", base + CLUSTERS + incident.cluster());
+    }
 
     public Sheet.Link of(RunId run) {
         return new Sheet.Link("Open the run's page", base + RUNS + run);

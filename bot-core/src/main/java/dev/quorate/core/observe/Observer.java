@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
@@ -125,7 +126,19 @@ public final class Observer {
 
     /// All endpoints and no host.
     public ClusterState lookAtEndpoints() throws InterruptedException {
-        return once(List.of(), Set.of());
+        var seen = once(List.of(), Set.of());
+        return isLed(seen) ? once(List.of(), Set.of()) : seen;
+    }
+
+    /// Whether nobody has read, although a majority knows a leader. A cold or starved bot can use up the time for the
+    /// read on its handshakes, so one such look does not prove that the quorum is lost.
+    private static boolean isLed(ClusterState seen) {
+        return seen.mayBeElecting()
+                && 2
+                                * seen.answered().stream()
+                                        .filter(view -> !view.status().leader().equals(MemberId.NOBODY))
+                                        .count()
+                        > seen.endpoints().size();
     }
 
     /// Queries all endpoints again, and the focus's host if `visit` is set. The other hosts keep their views and
@@ -168,7 +181,8 @@ public final class Observer {
         return switch (seen.health()) {
             case ClusterHealth.Blind _ -> looks < LOOKS;
             case ClusterHealth.NoQuorum _ ->
-                seen.mayBeElecting() && clock.elapsed().compareTo(elected) < 0;
+                (looks == 1 && isLed(seen))
+                        || (seen.mayBeElecting() && clock.elapsed().compareTo(elected) < 0);
             case ClusterHealth.Clear _ -> false;
         };
     }

@@ -24,12 +24,18 @@ final class AlertText {
     private static final Pattern OF_MEMBERS = Pattern.compile("down|insufficient|noleader|quorum|unreachable|absent");
     private static final Pattern OF_SPACE = Pattern.compile("quota|space|growth|fragment|dbsize|databasesize");
     private static final Pattern OF_LOAD = Pattern.compile("fsync|commit|slow|leaderchange|failed|latency|duration");
+    /// These have words in common with the others, but etcd's own figures cannot clear them.
+    private static final Pattern UNSEEN = Pattern.compile("filesystem|volume|diskspace|outofdisk|backup|snapshot");
+
     private static final int QUOTED = 5;
 
     private AlertText() {}
 
     static Topic topic(String alertName) {
         var name = alertName.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+        if (UNSEEN.matcher(name).find()) {
+            return OTHER;
+        }
         if (OF_SPACE.matcher(name).find()) {
             return Topic.SPACE;
         }
@@ -56,7 +62,10 @@ final class AlertText {
     static Report alone(Topic topic, List<Firing> alerts, Sight sight) {
         var seen = sight.seen();
         var rows = new ArrayList<Report.Row>();
-        rows.add(Report.Row.headline(StateLine.of(seen, sight.findings())));
+        rows.add(Report.Row.headline(
+                topic.equals(OTHER)
+                        ? SOURCE + " has an alert for " + seen.name() + " that I cannot check."
+                        : StateLine.of(seen, sight.findings())));
         rows.add(Report.Row.text(claim(topic, alerts) + " " + check(topic, seen)));
         alerts.stream()
                 .limit(QUOTED)
@@ -127,7 +136,7 @@ final class AlertText {
         }
         return topic.equals(Topic.CERTIFICATES)
                 ? "I see no certificate on the client ports that expires soon. It may mean another one."
-                : "I cannot check that. All members answer me.";
+                : "All members answer me.";
     }
 
     private static String size(ClusterState seen) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Vitals;
@@ -10,6 +11,7 @@ import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.question.Diagnose;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -41,25 +43,35 @@ final class Explanations {
                 .findings();
     }
 
-    /// Empty if the closer look finds all members up, or has to wait for its turn.
+    /// Empty if the closer look finds the missing members up, or has to wait for its turn.
     Optional<Report> of(Topic topic, Sight sight) throws InterruptedException {
         if (sight.hasRunningPlan()) {
             return Optional.of(beingRepaired(sight));
         }
-        return pacing.examining(() -> closerLook(sight)).flatMap(seen -> report(topic, sight, seen));
+        var closer = sight.seen().health() instanceof ClusterHealth.Clear
+                ? pacing.examining(() -> closerLook(sight))
+                : Optional.of(pacing.looking(Pacing.Look.OUTAGE, () -> closerLook(sight)));
+        return closer.flatMap(seen -> report(topic, sight, seen));
     }
 
     private Optional<Report> report(Topic topic, Sight sight, ClusterState seen) {
         var all = Findings.in(seen);
         if (topic.equals(Topic.MEMBERS)) {
-            examined = Optional.of(new Sight(sight.seen(), all, sight.signs()));
-            var isOver = Sight.isWhole(seen) && seen.exam().underWay().isEmpty();
-            return isOver ? Optional.empty() : Optional.of(Diagnose.of(seen, all, all));
+            examined = Optional.of(new Sight(sight.seen(), all, sight.signs(), sight.defragmenting()));
+            return isOver(sight, seen) ? Optional.empty() : Optional.of(Diagnose.of(seen, all, all));
         }
         var shown = about(topic, all);
         var found = shown.isEmpty() ? about(topic, sight.findings()) : shown;
         return Optional.of(Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
                 .about(found));
+    }
+
+    /// While members are restarted or defragmented in turn, the next one may be away by now. That has not lasted yet.
+    private static boolean isOver(Sight sight, ClusterState closer) {
+        var hasMovedOn = sight.seen().health() instanceof ClusterHealth.Clear
+                && closer.health() instanceof ClusterHealth.Clear
+                && Collections.disjoint(Sight.down(sight.seen()), Sight.down(closer));
+        return closer.exam().underWay().isEmpty() && (Sight.isWhole(closer) || hasMovedOn);
     }
 
     private ClusterState closerLook(Sight sight) throws InterruptedException {

@@ -1,10 +1,12 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
 /// Takes the cheap looks at one cluster. Metrics, certificates and findings are renewed only from time to time, and
 /// whenever something has changed.
@@ -96,7 +99,38 @@ final class Glances {
         history.note(read, sampled);
         history.noteLeaderAndAlarms(read);
         var seen = around.remembering().apply(read);
-        return new Sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs);
+        return new Sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs, defragmenting(seen));
+    }
+
+    /// Who repeats `etcdctl defrag` after its timeout queues a second one, and the end of the first clears etcd's flag.
+    /// So a member counts for as long as it serves nothing but its metrics after a defragmentation.
+    private Set<String> defragmenting(ClusterState seen) {
+        if (Sight.isWhole(seen)) {
+            return Set.of();
+        }
+        var flagged = BlockedMember.endpoints(seen);
+        var before = last.map(Sight::defragmenting).orElse(Set.of());
+        return seen.endpoints().stream()
+                .filter(view -> flagged.contains(view.endpoint())
+                        || (servesOnlyMetrics(view, seen)
+                                && (before.contains(view.endpoint().host()) || hasEndedOne(view, seen))))
+                .map(view -> view.endpoint().host())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean servesOnlyMetrics(EndpointView view, ClusterState seen) {
+        return view instanceof EndpointView.Silent silent
+                && silent.kind() == EndpointView.Silence.TIMEOUT
+                && seen.exam().of(view.endpoint()).flatMap(Vitals::latest).isPresent();
+    }
+
+    private static boolean hasEndedOne(EndpointView view, ClusterState seen) {
+        return seen.exam()
+                        .of(view.endpoint())
+                        .flatMap(Vitals::gained)
+                        .flatMap(gain -> gain.of(Metric.DEFRAGS))
+                        .orElse(0L)
+                > 0;
     }
 
     private Sight continued(ClusterState glance, Sight before) {
@@ -106,7 +140,7 @@ final class Glances {
                 .with(known.lineage())
                 .with(known.exam());
         history.note(seen, false);
-        return new Sight(seen, before.findings(), before.signs());
+        return new Sight(seen, before.findings(), before.signs(), before.defragmenting());
     }
 
     /// A member that defragments serves its metrics and nothing else, so one that is late is asked too.

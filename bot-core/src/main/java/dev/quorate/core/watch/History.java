@@ -79,7 +79,7 @@ final class History {
             if (sampled) {
                 seen.exam().of(view.endpoint()).ifPresent(vitals -> measured(track, vitals, seen.at()));
             }
-            note(track, point(view, track, seen.at()));
+            note(track, point(view, track, seen.at()), view);
         }
     }
 
@@ -97,10 +97,23 @@ final class History {
                 : new Past.Point(at.getEpochSecond(), false, false, none, none, none, none);
     }
 
-    private void note(Track track, Past.Point point) {
+    private static String turn(EndpointView view) {
+        return switch (view) {
+            case EndpointView.Answered _ -> " answered again.";
+            case EndpointView.Silent silent ->
+                switch (silent.kind()) {
+                    case DENIED -> " denied me access.";
+                    case TLS -> " failed my TLS handshake.";
+                    case TUNNEL -> " was cut off from me: my SSH tunnel failed.";
+                    case REFUSED, TIMEOUT, OTHER -> " stopped answering.";
+                };
+        };
+    }
+
+    private void note(Track track, Past.Point point, EndpointView view) {
         var before = track.recent.isEmpty() ? point : track.recent.getLast();
         if (before.up() != point.up()) {
-            add(point.at(), track.host + (point.up() ? " answered again." : " stopped answering."));
+            add(point.at(), track.host + turn(view));
         }
         if (track.recent.isEmpty()
                 || before.up() != point.up()

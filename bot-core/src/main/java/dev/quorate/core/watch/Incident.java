@@ -1,6 +1,7 @@
 package dev.quorate.core.watch;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,9 @@ record Incident(
         Set<String> marks,
         String what,
         String shown) {
+
+    /// A mark for the message's last text, since the edits before it leave only the mildest cause.
+    static final String LOST_QUORUM = "lost-quorum";
 
     private static final int FIXED_FIELDS = 8;
 
@@ -53,6 +57,12 @@ record Incident(
 
     Incident showing(String text, String cause) {
         return new Incident(topic, id, began, returned, times, ended, marks, cause, text);
+    }
+
+    Incident withLostQuorum() {
+        var more = new HashSet<>(marks);
+        more.add(LOST_QUORUM);
+        return new Incident(topic, id, began, returned, times, ended, more, what, shown);
     }
 
     List<String> row() {

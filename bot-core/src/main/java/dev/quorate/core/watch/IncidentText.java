@@ -37,14 +37,19 @@ final class IncidentText {
                         Report.Row.headline("Over. " + state),
                         Report.Row.text(
                                 "From " + span + (incident.times() > 1 ? ", " + incident.times() + " times" : "") + ": "
-                                        + incident.what())))
+                                        + past(incident))))
                 .judging(true);
     }
 
     static Report replaced(Incident incident) {
         return Report.of(List.of(
                 Report.Row.headline("My newer message below takes the place of this one."),
-                Report.Row.text("From " + Utc.clock(incident.began()) + ": " + incident.what())));
+                Report.Row.text("From " + Utc.clock(incident.began()) + ": " + past(incident))));
+    }
+
+    private static String past(Incident incident) {
+        return incident.what()
+                + (incident.marks().contains(Incident.LOST_QUORUM) ? " The quorum was lost in that time." : "");
     }
 
     static Optional<String> cause(Report report) {

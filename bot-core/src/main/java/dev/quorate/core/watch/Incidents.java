@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Turns the troubles of one cluster, or of the bot's network, into messages: one when a trouble has lasted, edits
@@ -16,9 +17,9 @@ import java.util.function.Predicate;
 final class Incidents {
 
     /// Trouble that returns within this time belongs to its old message.
-    private static final Duration SAME_AGAIN = Duration.ofMinutes(15);
+    static final Duration SAME_AGAIN = Duration.ofMinutes(15);
     /// People may have read "over" and gone to bed. So if it then stays for this long, they are called again.
-    private static final Duration BACK_FOR_GOOD = Duration.ofMinutes(5);
+    static final Duration BACK_FOR_GOOD = Duration.ofMinutes(5);
 
     /// Finds the words for a trouble.
     interface Explainer {
@@ -43,6 +44,7 @@ final class Incidents {
     /// What is only known to this process.
     private static final class Course {
         private final Suspicion suspicion = new Suspicion();
+        private final Relapse relapse = new Relapse();
         private Optional<String> explained = Optional.empty();
         private Duration explainedAt = Duration.ZERO;
         private Optional<Look> firstWell = Optional.empty();
@@ -87,21 +89,30 @@ final class Incidents {
         course.firstWell = Optional.empty();
         var told = messages.of(topic);
         var lasting = course.suspicion.lasting(trouble, look.elapsed());
-        var isNews = lasting.stream()
-                        .anyMatch(mark -> told.filter(old -> old.knows(mark)).isEmpty())
-                || (!lasting.isEmpty()
-                        && told.filter(old -> isBackForGood(old, look)).isPresent());
-        var since = course.suspicion.since().orElse(look.at());
-        if (isNews && !look.muted().test(topic)) {
-            explained(topic, trouble, course, look).ifPresent(report -> messages.begin(topic, trouble, since, report));
+        var relapses = course.relapse.see(trouble, lasting, look.elapsed());
+        var news = lasting.stream()
+                .filter(mark -> relapses.contains(mark)
+                        || told.filter(old -> old.knows(mark) && !isBackForGood(old, look))
+                                .isEmpty())
+                .toList();
+        if (!news.isEmpty() && !look.muted().test(topic)) {
+            var since = course.suspicion.since(news).orElse(look.at());
+            explain(topic, trouble, course, look, report -> {
+                messages.begin(topic, trouble, since, report);
+                course.relapse.called();
+            });
         } else if (told.filter(old -> !old.isOpen()).isPresent() && !lasting.isEmpty()) {
-            explained(topic, trouble, course, look)
-                    .ifPresent(report -> messages.change(told.orElseThrow().back(since), trouble, report));
-        } else if ((isNews || told.filter(Incident::isOpen).isPresent()) && hasChanged(trouble, course, look)) {
+            var back = told.orElseThrow().back(course.suspicion.since(lasting).orElse(look.at()));
+            explain(topic, trouble, course, look, report -> messages.change(back, trouble, report));
+        } else if ((!news.isEmpty() || told.filter(Incident::isOpen).isPresent())
+                && hasChanged(trouble, course, look)) {
             // Muted trouble is explained too, for the page.
-            explained(topic, trouble, course, look)
-                    .ifPresent(report ->
-                            told.filter(Incident::isOpen).ifPresent(open -> messages.change(open, trouble, report)));
+            explain(
+                    topic,
+                    trouble,
+                    course,
+                    look,
+                    report -> told.filter(Incident::isOpen).ifPresent(open -> messages.change(open, trouble, report)));
         }
     }
 
@@ -122,14 +133,16 @@ final class Incidents {
                                 .isEmpty());
     }
 
-    private Optional<Report> explained(Topic topic, Trouble trouble, Course course, Look look)
+    /// If the store fails in `tell`, the trouble does not count as explained, so the next look tries again.
+    private void explain(Topic topic, Trouble trouble, Course course, Look look, Consumer<Report> tell)
             throws InterruptedException {
         var report = explainer.explain(topic);
         if (report.isPresent()) {
+            course.explained = Optional.empty();
+            tell.accept(report.get());
             course.explained = Optional.of(trouble.signs());
             course.explainedAt = look.elapsed();
         }
-        return report;
     }
 
     private void well(Topic topic, Course course, Look look) {

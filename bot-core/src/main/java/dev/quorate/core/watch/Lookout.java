@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.finding.Report;
@@ -7,6 +8,7 @@ import dev.quorate.core.observe.Watched;
 import dev.quorate.core.question.StateLine;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,8 @@ final class Lookout implements Incidents.Explainer {
     private List<Firing> checked = List.of();
 
     private Set<Topic> found = Set.of();
+
+    private Set<String> released = Set.of();
 
     Lookout(Watched cluster, Watch.Common common, Duration firstSample) {
         this.cluster = cluster;
@@ -78,17 +82,32 @@ final class Lookout implements Incidents.Explainer {
         sight = Optional.of(now);
         quietUntil = common.quiets().until(name());
 
-        var judge = new Troubles(now, common.settings().every(), common.isCrowded());
+        released = now.hasStandingPlan() ? releasedOrServing(now) : Set.of();
+        var judge = new Troubles(now, common.settings().every(), common.isCrowded(), released);
         var troubles = judge.all();
         found = Set.copyOf(troubles.keySet());
         if (isCutOffWithOthers(troubles)) {
             troubles.replaceAll((_, trouble) -> trouble.excused());
         }
         addAlerts(troubles, firing, judge);
-        Predicate<Topic> muted = topic -> quietUntil.isPresent()
-                || !(common.settings().speaksOf(name()) || !alertsOn(topic).isEmpty());
+        Predicate<Topic> muted = topic ->
+                quietUntil.isPresent() || !(common.settings().speaksOf(name()) || isAlerted(topic, firing, judge));
         return incidents.see(new Incidents.Look(
                 troubles, judge::judges, muted, elapsed, now.seen().at()));
+    }
+
+    private Set<String> releasedOrServing(Sight now) {
+        var hosts = new HashSet<>(released);
+        if (now.seen().health() instanceof ClusterHealth.Clear clear) {
+            clear.members().stream().filter(clear::healthy).forEach(member -> hosts.add(member.where()));
+        }
+        return hosts;
+    }
+
+    /// An alert that cannot be checked while a member is down is answered with that member.
+    private boolean isAlerted(Topic topic, List<Firing> firing, Troubles judge) {
+        return !alertsOn(topic).isEmpty()
+                || (topic.equals(Topic.MEMBERS) && firing.stream().anyMatch(alert -> !judge.judges(alert.topic())));
     }
 
     /// A cluster whose silence people know of already says nothing about the bot's network.

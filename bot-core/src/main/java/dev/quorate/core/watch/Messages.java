@@ -1,6 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.People;
@@ -70,6 +71,7 @@ final class Messages {
         var marks = new HashSet<>(trouble.marks().keySet());
         older.ifPresent(old -> {
             marks.addAll(old.marks());
+            marks.remove(Incident.LOST_QUORUM);
             tell(old, Notice.Incident.Stage.REPLACED, IncidentText.replaced(old), false);
         });
         var id = page + "/" + topic.name() + "/" + STAMP.format(around.clock().now());
@@ -83,7 +85,8 @@ final class Messages {
         if (!shown.equals(incident.shown())) {
             var stage = incident.shown().isEmpty() ? Notice.Incident.Stage.BEGUN : Notice.Incident.Stage.CHANGED;
             tell(incident, stage, IncidentText.open(incident, report), trouble.calls());
-            keep(incident.showing(shown, IncidentText.cause(report).orElse(incident.what())));
+            var told = incident.showing(shown, IncidentText.cause(report).orElse(incident.what()));
+            keep(report.findings().stream().anyMatch(Findings::isLostQuorum) ? told.withLostQuorum() : told);
         }
     }
 

@@ -34,12 +34,15 @@ final class Pacing {
     enum Look {
         FIRST,
         CONNECTED,
-        AFTER_SILENCE
+        AFTER_SILENCE,
+        /// Finds out why a cluster has no quorum. That must not wait for the hosts of clusters that still serve.
+        OUTAGE
     }
 
     private final Semaphore first = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore connected = new Semaphore(CONNECTED_AT_ONCE, true);
     private final Semaphore afterSilence = new Semaphore(CONNECTING_AT_ONCE, true);
+    private final Semaphore outage = new Semaphore(CONNECTING_AT_ONCE, true);
     private final Semaphore examining = new Semaphore(EXAMINATIONS_AT_ONCE);
     private final Duration forAllSamples;
     private final Duration every;
@@ -70,6 +73,7 @@ final class Pacing {
             case FIRST -> first;
             case CONNECTED -> connected;
             case AFTER_SILENCE -> afterSilence;
+            case OUTAGE -> outage;
         };
         turns.acquire();
         return inTurn(turns, look);

@@ -6,13 +6,15 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.finding.Finding;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// What the endpoints of a cluster show, without any host.
 ///
 /// - `signs`: equal for two sights between which nothing has changed but counters
-record Sight(ClusterState seen, List<Finding> findings, String signs) {
+/// - `defragmenting`: the hosts whose silence is put down to a defragmentation
+record Sight(ClusterState seen, List<Finding> findings, String signs, Set<String> defragmenting) {
 
     /// The addresses of the members that do not serve. Without a quorum, those of the endpoints that do not answer.
     static SortedSet<String> down(ClusterState seen) {
@@ -40,6 +42,24 @@ record Sight(ClusterState seen, List<Finding> findings, String signs) {
                 .allMatch(view -> view instanceof EndpointView.Silent silent
                         && (silent.kind() == EndpointView.Silence.TIMEOUT
                                 || silent.kind() == EndpointView.Silence.OTHER));
+    }
+
+    /// The hosts that turn the bot away, if none lets it in. Their members may be well.
+    List<String> shutOut() {
+        return seen.endpoints().stream()
+                .filter(view -> seen.answered().isEmpty()
+                        && view instanceof EndpointView.Silent silent
+                        && switch (silent.kind()) {
+                            case DENIED, TLS, TUNNEL -> true;
+                            case REFUSED, TIMEOUT, OTHER -> false;
+                        })
+                .map(view -> view.endpoint().host())
+                .toList();
+    }
+
+    /// Whether a run has stopped or halted halfway.
+    boolean hasStandingPlan() {
+        return !seen.exam().runs().isEmpty() && seen.exam().underWay().isPresent() && !hasRunningPlan();
     }
 
     boolean hasRunningPlan() {

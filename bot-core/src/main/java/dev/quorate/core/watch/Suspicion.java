@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Since when each mark of one topic has been seen without a break, and how often it has come and gone.
 final class Suspicion {
@@ -53,8 +54,11 @@ final class Suspicion {
                 .min(Duration::compareTo);
     }
 
-    Optional<Instant> since() {
-        return present.values().stream().map(Onset::at).min(Instant::compareTo);
+    Optional<Instant> since(List<String> marks) {
+        return marks.stream()
+                .flatMap(mark -> Stream.ofNullable(present.get(mark)))
+                .map(Onset::at)
+                .min(Instant::compareTo);
     }
 
     boolean isEmpty() {

@@ -13,6 +13,11 @@ record Topic(String name) {
     static final Topic CERTIFICATES = new Topic("certificates");
     static final Topic NETWORK = new Topic("network");
 
+    /// Whether it is about an alarm of etcd, which any member with a quorum reports.
+    boolean isAlarm() {
+        return equals(SPACE) || name.equals("corrupt-alarm");
+    }
+
     /// Of a finding in a cluster whose members are all up.
     static Topic of(Finding finding) {
         var code = finding.code().id();

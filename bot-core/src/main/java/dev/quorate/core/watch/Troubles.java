@@ -1,9 +1,9 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.Findings;
@@ -22,10 +22,12 @@ import java.util.stream.Collectors;
 ///
 /// - `brief`: how long a member may be away, as for a restart
 /// - `crowded`: whether other clusters are watched, whose silence would put the fault with the bot
-record Troubles(Sight sight, Duration brief, boolean crowded) {
+/// - `released`: the members that have served since the open run came to a stand
+record Troubles(Sight sight, Duration brief, boolean crowded, Set<String> released) {
 
     static final String SILENCE = "silence";
     private static final String QUORUM = "quorum";
+    private static final String SHUT_OUT = "shut-out";
 
     /// For what does not hurt clients yet, and for load, which comes and goes.
     static final Duration LASTING = Duration.ofMinutes(2);
@@ -40,7 +42,12 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
     boolean judges(Topic topic) {
         return topic.equals(Topic.MEMBERS)
                 || Sight.isWhole(sight.seen())
-                || (topic.equals(Topic.SPACE) && sight.seen().health() instanceof ClusterHealth.Clear);
+                || (topic.isAlarm() && sight.seen().health() instanceof ClusterHealth.Clear);
+    }
+
+    /// Whether the mark is about the whole cluster, and not about one member.
+    static boolean isOutage(String mark) {
+        return mark.equals(QUORUM) || mark.equals(SILENCE) || mark.equals(SHUT_OUT);
     }
 
     Map<Topic, Trouble> all() {
@@ -109,13 +116,19 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
                 .map(Address::value)
                 .toList();
         var down = Sight.down(seen);
-        var others = down.stream().filter(host -> !ours.contains(host)).toList();
-        var defragments = !others.isEmpty() && others.stream().allMatch(this::isDefragmenting);
+        var others = down.stream()
+                .filter(host -> !ours.contains(host) || released.contains(host))
+                .toList();
+        var defragments = !others.isEmpty() && sight.defragmenting().containsAll(others);
+        var shutOut = sight.shutOut();
         var marks = new TreeMap<String, Duration>();
         if (sight.isSilent() && !defragments && !others.isEmpty()) {
             marks.put(SILENCE, crowded ? brief.plus(FOR_THE_OTHERS) : brief);
+        } else if (!shutOut.isEmpty() && !others.isEmpty()) {
+            // With marks of their own, these members could die later and be no news.
+            others.forEach(host -> marks.put(shutOut.contains(host) ? SHUT_OUT : host, brief));
         } else {
-            others.forEach(host -> marks.put(host, isDefragmenting(host) ? LONG_DEFRAGMENTATION : brief));
+            others.forEach(host -> marks.put(host, patience(host)));
             if (!(seen.health() instanceof ClusterHealth.Clear) && (ours.isEmpty() || !others.isEmpty())) {
                 marks.put(QUORUM, defragments ? LONG_DEFRAGMENTATION : brief);
             }
@@ -136,8 +149,15 @@ record Troubles(Sight sight, Duration brief, boolean crowded) {
         return plan + down + silences + (sight.seen().health() instanceof ClusterHealth.Clear);
     }
 
-    private boolean isDefragmenting(String host) {
-        return BlockedMember.endpoints(sight.seen()).stream()
-                .anyMatch(url -> url.host().equals(host));
+    /// A learner has no vote, and whoever adds one by hand needs a moment to start it.
+    private Duration patience(String host) {
+        if (sight.defragmenting().contains(host)) {
+            return LONG_DEFRAGMENTATION;
+        }
+        var isLearner = sight.seen().health() instanceof ClusterHealth.Clear clear
+                && clear.members().stream()
+                        .filter(member -> member.where().equals(host))
+                        .allMatch(Member::learner);
+        return isLearner ? LASTING : brief;
     }
 }

@@ -2,9 +2,16 @@ package dev.quorate.core.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
+import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -49,6 +56,33 @@ final class PacingTest {
         assertThat(pacing.looking(Pacing.Look.CONNECTED, () -> "seen")).isEqualTo("seen");
         assertThat(pacing.looking(Pacing.Look.AFTER_SILENCE, () -> "seen")).isEqualTo("seen");
         assertThat(pacing.sampling(3, () -> "sampled")).isEmpty();
+    }
+
+    @Test
+    void a_lost_quorum_is_explained_while_other_clusters_hosts_hold_all_examinations() throws InterruptedException {
+        for (var n = 0; n < 3; n++) {
+            var _ = threads.submit(() -> pacing.examining(() -> {
+                begun.release();
+                return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+            }));
+        }
+        assertThat(begun.tryAcquire(3, 30, TimeUnit.SECONDS)).isTrue();
+        var etcd = new SimulatedCluster(new ClusterName("prod"), 3, clock);
+        var cluster = new Watched(etcd.inventory(List.of("console:ops")), etcd, etcd);
+        var notebook = new Notebook(new MemoryJournal().store().outbox());
+        var around =
+                new Surroundings(seen -> seen, _ -> List.of(), (_, _) -> {}, notebook, new Roster(Map.of()), clock);
+        var history = new History(url -> url);
+        var glances = new Glances(cluster, around, history, pacing, Duration.ZERO);
+        var explanations = new Explanations(cluster, around, history, pacing);
+        etcd.kill(2);
+        assertThat(explanations.of(Topic.MEMBERS, glances.next(false))).isEmpty();
+        etcd.kill(3);
+        assertThat(explanations
+                        .of(Topic.MEMBERS, glances.next(false))
+                        .orElseThrow()
+                        .text())
+                .startsWith("prod is without quorum");
     }
 
     @Test

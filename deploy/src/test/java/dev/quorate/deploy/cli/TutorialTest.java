@@ -87,6 +87,7 @@ final class TutorialTest {
                         "its data is gone",
                         "replace member 10.0.1.2",
                         "Calling alice, bob, carol.",
+                        "/clusters/rehearsal",
                         "http://127.0.0.1:",
                         "/login?ticket=",
                         "alice> replace",

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class AlertsTest {
 
@@ -133,6 +135,26 @@ final class AlertsTest {
         assertThat(bot.message().report().findings())
                 .extracting(finding -> finding.code().id())
                 .contains("data-wiped");
+    }
+
+    @Test
+    void without_the_watch_an_alert_is_not_lost_because_a_member_is_down() throws InterruptedException {
+        bot.close();
+        bot = new WatchingBot(false, "prod");
+        bot.cluster().kill(2);
+        bot.seconds(600);
+        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", "etcdHighNumberOfFailedProposals"), ""));
+        assertThat(bot.message().text()).startsWith("prod is degraded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NodeFilesystemSpaceFillingUp", "HostOutOfDiskSpace", "EtcdBackupFailed"})
+    void an_alert_on_what_the_watch_does_not_see_is_not_talked_down(String name) throws InterruptedException {
+        sends(new Alert("f", true, bot.clock.now(), Map.of("alertname", name, "instance", "10.0.1.1:9100"), ""));
+        assertThat(bot.message().text())
+                .startsWith("Prometheus has an alert for prod that I cannot check.")
+                .contains(name)
+                .endsWith("diagnose");
     }
 
     @Test

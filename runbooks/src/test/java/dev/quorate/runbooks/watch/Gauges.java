@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// A simulated cluster's etcd, with the figures that a test sets, and a network that it can cut.
@@ -31,6 +32,16 @@ final class Gauges implements EtcdPort {
     volatile Credentials credentials = Credentials.NONE;
     final AtomicLong dbBytes = new AtomicLong(1 << 20);
     final Set<String> defragmenting = ConcurrentHashMap.newKeySet();
+    /// Members whose defragmentation has waited for another one. The end of that has cleared etcd's flag.
+    final Set<String> queued = ConcurrentHashMap.newKeySet();
+
+    final AtomicInteger defragmentations = new AtomicInteger();
+    volatile boolean denies;
+    /// So many looks at an endpoint use up their time before the read, as those of a starved bot do.
+    final AtomicInteger lateReads = new AtomicInteger();
+    /// Runs when the watch begins its closer look.
+    volatile Runnable onCloserLook = () -> {};
+
     final Set<String> slowDisks = ConcurrentHashMap.newKeySet();
 
     private final SimulatedCluster cluster;
@@ -48,8 +59,21 @@ final class Gauges implements EtcdPort {
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
+        onCloserLook.run();
+        return glance(endpoint, deadline);
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
         var view = cluster.look(endpoint, deadline);
-        if (cutOff || defragmenting.contains(endpoint.host())) {
+        if (denies && view instanceof EndpointView.Answered) {
+            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "wrong password");
+        }
+        if (view instanceof EndpointView.Answered answered && lateReads.getAndDecrement() > 0) {
+            return new EndpointView.Answered(
+                    endpoint, view.evidence(), answered.status(), new EndpointView.NotCurrent("no answer", List.of()));
+        }
+        if (cutOff || defragmenting.contains(endpoint.host()) || queued.contains(endpoint.host())) {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.TIMEOUT, "no answer");
         }
         return view instanceof EndpointView.Answered(_, var evidence, var real, var reading)
@@ -89,6 +113,7 @@ final class Gauges implements EtcdPort {
         values.put(
                 series(Metric.DEFRAGMENTING, Double.POSITIVE_INFINITY),
                 defragmenting.contains(endpoint.host()) ? 1.0 : 0.0);
+        values.put(series(Metric.DEFRAGS, Double.POSITIVE_INFINITY), defragmentations.doubleValue());
         return new Vitals(credentials, real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)));
     }
 

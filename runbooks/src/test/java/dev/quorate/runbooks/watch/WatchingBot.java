@@ -131,9 +131,13 @@ final class WatchingBot implements AutoCloseable {
     }
 
     void runs(String ask) throws InterruptedException {
+        runsUntil(ask, RunState.DONE);
+    }
+
+    void runsUntil(String ask, RunState state) throws InterruptedException {
         var card = ((Notice.CardShown) reply("alice", ask + " because it is time")).card();
         says("bob", "approve " + card.request().plan().digest().brief());
-        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == RunState.DONE, SOON);
+        chat.await(notice -> notice instanceof Notice.RunChanged run && run.state() == state, SOON);
     }
 
     List<Notice.Incident> told() {

@@ -75,13 +75,16 @@ record NoticeJson(Instant at, Place place, Optional<PageAddress> page) {
         var begins = incident.stage() == Notice.Incident.Stage.BEGUN;
         var calling =
                 begins && !incident.calls().isEmpty() ? "\nCalling " + String.join(", ", incident.calls()) + "." : "";
+        var link = page.filter(_ -> begins)
+                .map(address -> "\nIts page: " + address.of(incident).url())
+                .orElse("");
         var line = fields(
                         "incident",
                         "",
                         "",
                         0,
                         incident.stage().name().toLowerCase(Locale.ROOT),
-                        report.text() + calling)
+                        report.text() + calling + link)
                 .with("incident", incident.id())
                 .with("cluster", incident.cluster())
                 .node();

@@ -37,11 +37,8 @@ final class MarkdownRendering extends SheetRendering<Message> {
 
     private static final Pattern MARKUP = Pattern.compile("(" + ESCAPABLE + ")|" + UNESCAPABLE);
 
-    private final Optional<PageAddress> page;
-
-    /// Its cards link to this page.
     MarkdownRendering(Optional<PageAddress> page) {
-        this.page = page;
+        super(page);
     }
 
     MarkdownRendering() {
@@ -50,7 +47,7 @@ final class MarkdownRendering extends SheetRendering<Message> {
 
     @Override
     public Message card(Card card) {
-        var link = page.map(address -> "\n" + markdown(address.of(card.run()))).orElse("");
+        var link = linkOf(card).map(to -> "\n" + markdown(to)).orElse("");
         return new Message(card(card, view(card), Choices.inWords(card)).markdown() + link, List.of());
     }
 
@@ -96,7 +93,8 @@ final class MarkdownRendering extends SheetRendering<Message> {
                 .map(line -> line.plain().replace("```", "'''") + "\n")
                 .collect(Collectors.joining());
         var markdown = text(sheet.lines()) + (columns.isEmpty() ? "" : "\n```\n" + columns + "```");
-        var link = sheet.link().map(to -> " " + markdown(to));
+        // Beside a command, a link would be copied with it. Beside a fence, it would keep that from closing.
+        var link = sheet.link().map(to -> (markdown.contains("\n") ? "\n" : " ") + markdown(to));
         return new Rendered<>(new Message(markdown + link.orElse(""), sheet.calls()), sheet.file());
     }
 

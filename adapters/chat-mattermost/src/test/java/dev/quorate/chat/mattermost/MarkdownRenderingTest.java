@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.contract.RenderingContract;
 import dev.quorate.core.delivery.Rendering;
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.layout.Hostile;
+import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.layout.Scenes;
+import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Plan;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -36,6 +41,17 @@ class MarkdownRenderingTest extends RenderingContract<Message> {
         assertThat(message.markdown()).hasSizeLessThan(14_400);
         var live = LITERAL.matcher(message.markdown()).replaceAll(" ");
         assertThat(live.replace("**", "")).doesNotContainPattern("[@`*_\\[<>#|~$\\\\]|&\\w+;|://|www\\.");
+    }
+
+    @Test
+    void a_message_of_the_watch_links_to_its_cluster_below_the_command() {
+        var report = Report.of(List.of(Report.Row.headline("prod is degraded."), Report.Row.command("diagnose")));
+        var incident = new Notice.Incident("1", "prod", Notice.Incident.Stage.BEGUN, report, List.of());
+        assertThat(new MarkdownRendering(Optional.of(new PageAddress("https://q.example")))
+                        .line(incident)
+                        .message()
+                        .markdown())
+                .endsWith("`diagnose`\n[Open the cluster's page](https://q.example/clusters/prod)");
     }
 
     @Test

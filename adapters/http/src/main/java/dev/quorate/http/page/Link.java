@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /// An address on our own site. Parameters without a value are left out.
 record Link(String path, Map<String, String> parameters) {
 
-    static final String CLUSTERS = "/clusters/";
+    static final String CLUSTERS = PageAddress.CLUSTERS;
     static final String RECORD = "/record";
 
     Link {

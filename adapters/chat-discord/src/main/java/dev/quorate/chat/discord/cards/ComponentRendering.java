@@ -13,11 +13,8 @@ import net.dv8tion.jda.api.utils.messages.MessageCreateData;
 /// Renders notices as Discord markdown and components.
 public final class ComponentRendering extends SheetRendering<MessageCreateData> {
 
-    private final Optional<PageAddress> page;
-
-    /// Its cards link to this page.
     public ComponentRendering(Optional<PageAddress> page) {
-        this.page = page;
+        super(page);
     }
 
     public ComponentRendering() {
@@ -26,7 +23,7 @@ public final class ComponentRendering extends SheetRendering<MessageCreateData> 
 
     @Override
     public MessageCreateData card(Card card) {
-        return CardMessage.of(card, page.map(address -> address.of(card.run())));
+        return CardMessage.of(card, linkOf(card));
     }
 
     @Override

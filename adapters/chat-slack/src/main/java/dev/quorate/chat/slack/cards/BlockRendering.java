@@ -18,11 +18,8 @@ public final class BlockRendering extends SheetRendering<Message> {
 
     private static final int SHARED_BLOCKS = 30;
 
-    private final Optional<PageAddress> page;
-
-    /// Its cards link to this page.
     public BlockRendering(Optional<PageAddress> page) {
-        this.page = page;
+        super(page);
     }
 
     public BlockRendering() {
@@ -31,7 +28,7 @@ public final class BlockRendering extends SheetRendering<Message> {
 
     @Override
     public Message card(Card card) {
-        return CardMessage.of(card, page.map(address -> address.of(card.run())));
+        return CardMessage.of(card, linkOf(card));
     }
 
     @Override
