@@ -1,8 +1,11 @@
 package dev.quorate.backup;
 
+import dev.quorate.core.database.KeyUsage;
+import java.util.OptionalLong;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.database.Bytes;
 import dev.quorate.core.database.FileBytes;
 import dev.quorate.core.database.WholeDatabase;
@@ -50,6 +53,15 @@ public record ProgramDrill(Path home, EtcdPrograms programs, Clock clock) implem
             return Sha256.hex(sum).equals(snapshot.sha256())
                     ? WholeDatabase.damage(new Breakable(file, brake))
                     : Optional.of("it does not match its checksum");
+        }
+    }
+
+    @Override
+    public OptionalLong keys(Snapshot snapshot, Brake brake) throws IOException {
+        try (var file = new FileBytes(Path.of(snapshot.path()))) {
+            return KeyUsage.of(new Breakable(file, brake)) instanceof Usage.Read read
+                    ? OptionalLong.of(read.prefixes().stream().mapToLong(Usage.Prefix::keys).sum())
+                    : OptionalLong.empty();
         }
     }
 

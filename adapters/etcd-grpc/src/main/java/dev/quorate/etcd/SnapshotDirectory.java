@@ -181,18 +181,22 @@ public final class SnapshotDirectory implements SnapshotFolder {
 
     @Override
     public boolean adopt(String fileName, Instant now) throws IOException {
-        if (!isName(fileName) || !Files.isRegularFile(directory.resolve(fileName))) {
+        // A colon, as in a time of day, can be typed in a command. So such a file is not called missing.
+        if (!isName(fileName.replace(':', '-')) || !Files.isRegularFile(directory.resolve(fileName))) {
             return false;
         }
         var file = directory.resolve(fileName);
+        if (!isName(fileName)) {
+            throw new IOException("its name has a colon. Rename " + file + " to " + fileName.replace(':', '-'));
+        }
         if (!Files.isReadable(file) || !Files.isWritable(directory)) {
             throw new IOException(
                     "the user " + System.getProperty("user.name") + " must own " + file + " and its folder");
         }
         var sum = Checksum.ofFile(file)
                 .orElseThrow(() -> new IOException(
-                        "it does not end with its own checksum. It is damaged, or `etcdctl snapshot save` did"
-                                + " not make it"));
+                        "it does not end with its own checksum. It is compressed, encrypted or damaged, or `etcdctl"
+                                + " snapshot save` did not make it"));
         var end = SnapshotAlarms.end(file).orElseThrow(() -> new IOException("it holds no database of etcd"));
         var written = Files.getLastModifiedTime(file).toInstant();
         SnapshotMetadata.write(

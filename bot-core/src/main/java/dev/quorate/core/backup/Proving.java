@@ -34,15 +34,21 @@ record Proving(Backups backups, Clock clock) {
             return switch (result) {
                 case RestoreDrill.Served served -> judged(snapshot, served);
                 case RestoreDrill.Rejected(var why) -> verdict(Proof.Kind.DAMAGED, why);
-                case RestoreDrill.NoProgram(var why) -> verdict(Proof.Kind.READ, why);
+                case RestoreDrill.NoProgram(var why) -> new Verdict(read(snapshot, why, brake), Optional.empty());
             };
         } catch (Brake.GaveWay e) {
             throw e;
         } catch (IOException e) {
             brake.check();
             var why = Causes.clause(e);
-            return new Verdict(new Proof(Proof.Kind.READ, clock.now(), why), Optional.of(why));
+            return new Verdict(read(snapshot, why, brake), Optional.of(why));
         }
+    }
+
+    /// Retention needs the number of keys, to notice that somebody has deleted them.
+    private Proof read(Snapshot snapshot, String why, Brake brake) throws IOException {
+        var keys = backups.drill().keys(snapshot, brake);
+        return new Proof(Proof.Kind.READ, clock.now(), why, keys);
     }
 
     private Verdict judged(Snapshot snapshot, RestoreDrill.Served served) {

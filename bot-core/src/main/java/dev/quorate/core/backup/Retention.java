@@ -34,7 +34,7 @@ final class Retention {
                 .toList();
         return IntStream.range(1, own.size())
                 .filter(at -> canBeHeld(own.get(at)))
-                .mapToObj(at -> loss(own.get(at), own.get(at - 1)).map(why -> held(own.get(at), why)))
+                .mapToObj(at -> loss(own.get(at), own.subList(0, at).reversed()).map(why -> held(own.get(at), why)))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -48,7 +48,9 @@ final class Retention {
         return snapshot.with(snapshot.provenance().heldBecause(why));
     }
 
-    private static Optional<String> loss(Snapshot before, Snapshot after) {
+    /// `later` begins with the next snapshot, whose keys may not be counted yet.
+    private static Optional<String> loss(Snapshot before, List<Snapshot> later) {
+        var after = later.getFirst();
         if (after.revision() < before.revision()) {
             return Optional.of("the revision fell from " + before.revision() + " to " + after.revision());
         }
@@ -60,7 +62,7 @@ final class Retention {
             return Optional.of("a CORRUPT alarm was raised");
         }
         var had = keys(before).orElse(0);
-        var has = keys(after).orElse(had);
+        var has = later.stream().flatMapToLong(one -> keys(one).stream()).findFirst().orElse(had);
         return had >= FEW_KEYS && has <= had / 10
                 ? Optional.of("the number of keys fell from " + had + " to " + has)
                 : Optional.empty();

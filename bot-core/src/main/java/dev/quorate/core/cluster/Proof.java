@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /// What the last test of a snapshot showed, and when.
 ///
 /// - `detail`: a clause for people: what was compared, why it was only read, or what is wrong
-/// - `keys`: how many keys the restored etcd served
+/// - `keys`: how many keys the restored etcd served, or the file holds
 public record Proof(Kind kind, Instant at, String detail, OptionalLong keys) {
 
     public Proof(Kind kind, Instant at, String detail) {

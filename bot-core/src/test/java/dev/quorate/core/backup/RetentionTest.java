@@ -92,6 +92,14 @@ final class RetentionTest {
     }
 
     @Test
+    void one_that_is_not_drilled_yet_hides_no_deletion_of_keys() {
+        add(100, restored(5000));
+        add(101, known -> known);
+
+        assertThat(week(step -> 102 + step, restored(3))).containsExactly("/30", "/29", "/1");
+    }
+
+    @Test
     void the_last_one_before_a_corrupt_alarm_stays() {
         var good = add(100, restored(10));
         folder.set(0, add(101, restored(10)).with(List.of(new Alarm(new MemberId(1), Alarm.Kind.CORRUPT))));

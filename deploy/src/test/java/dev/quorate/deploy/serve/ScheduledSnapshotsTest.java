@@ -190,6 +190,21 @@ final class ScheduledSnapshotsTest extends KeeperStories {
     }
 
     @Test
+    void without_programs_the_last_one_before_all_keys_were_deleted_stays_too() throws Exception {
+        for (var key = 0; key < 19; key++) {
+            etcd.ctl("put", "/app/" + key, "1");
+        }
+        round.run();
+        var before = newest().fileName();
+
+        etcd.ctl("del", "--prefix", "/app/");
+        periods(3);
+
+        assertThat(folder.snapshots()).extracting(Snapshot::fileName).contains(before);
+        assertThat(headlines()).singleElement().asString().endsWith("the number of keys fell from 20 to 1.");
+    }
+
+    @Test
     void a_new_bot_fetches_the_newest_and_the_furthest_and_any_that_is_named() throws Exception {
         etcd.ctl("put", "second", "2");
         round.run();
@@ -248,6 +263,17 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         assertThat(obtain("nightly.db")).isEqualTo(new SnapshotSupply.Ready(List.of()));
         assertThat(((SnapshotSupply.Failed) obtain("cut.db")).refusal().why()).contains("its own checksum");
         assertThat(port.snapshots()).singleElement().matches(one -> one.revision() == 2 && port.isIntact(one));
+    }
+
+    @Test
+    void a_file_of_etcdctl_with_a_time_of_day_in_its_name_is_not_called_missing() throws Exception {
+        var file = Files.createDirectories(folder.path()).resolve("etcd-2026-12-26_03:00:00.db");
+        etcd.ctl("snapshot", "save", file.toString());
+
+        assertThat(obtain(file.getFileName().toString()))
+                .isInstanceOfSatisfying(
+                        SnapshotSupply.Failed.class,
+                        failed -> assertThat(failed.refusal().why()).contains("Rename " + file));
     }
 
     @Test
