@@ -18,6 +18,7 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
     /// The log may need a new segment meanwhile, and the new file grows in steps of 16 MiB.
     private static final long SPARE_BYTES = 80L << 20;
 
+    private static final long LARGE_WRITE = 2L << 20;
     private static final long WORTH_BYTES = 16L << 20;
     private static final long ALWAYS_WORTH_BYTES = 1L << 30;
 
@@ -76,6 +77,11 @@ public record MemberDatabase(ClusterState seen, Member member, EndpointView.Answ
     /// Whether this many bytes are at least this percentage of the quota. False if the quota is not known.
     public boolean fills(long bytes, int percent) {
         return quota().filter(quota -> 100 * bytes >= percent * quota).isPresent();
+    }
+
+    /// Whether its file is known to be well below its quota, as after the quota was raised.
+    public boolean hasRoom() {
+        return quota().isPresent() && !fills(fileBytes() + LARGE_WRITE, 80);
     }
 
     /// etcd uses free pages again, so a pause pays only for many of them, or near the quota.

@@ -1,5 +1,6 @@
 package dev.quorate.core.question;
 
+import java.util.Comparator;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -80,9 +81,12 @@ record Space() implements Question {
 
     private static Report report(MemberDatabase source, ClusterHealth.Clear health, Usage.Read usage) {
         var rows = new ArrayList<Row>();
-        rows.add(Row.headline("The database of " + source.seen().name() + " has " + Amounts.bytes(usage.fileBytes())
-                + source.quota()
-                        .map(quota -> ", " + 100 * usage.fileBytes() / quota + "% of its quota")
+        var larger = larger(source, health);
+        var fileBytes = larger.map(MemberDatabase::fileBytes).orElse(usage.fileBytes());
+        rows.add(Row.headline("The database of " + source.seen().name() + " has " + Amounts.bytes(fileBytes)
+                + larger.map(one -> " on " + one.where()).orElse("")
+                + larger.orElse(source).quota()
+                        .map(quota -> ", " + 100 * fileBytes / quota + "% of its quota")
                         .orElse("")
                 + (health.isFull() ? ". Writes are refused (alarm NOSPACE)." : ".")));
         rows.add(Row.text("On " + source.where() + ": " + Amounts.bytes(usage.liveBytes()) + " live, "
@@ -99,9 +103,16 @@ record Space() implements Question {
                             one.name())));
         }
         rows.add(Row.GAP);
-        var command = help(source, health, usage, rows);
+        var command = help(larger.orElse(source), fileBytes, health, usage, rows);
         command.ifPresent(text -> rows.add(Row.command(text)));
         return Report.of(rows).offering(command.stream().toList());
+    }
+
+    /// All members have the same keys, but one that was left out of a defragmentation has more free pages.
+    private static Optional<MemberDatabase> larger(MemberDatabase source, ClusterHealth.Clear health) {
+        return MemberDatabase.ofVoters(source.seen(), health).stream()
+                .filter(one -> 10 * one.fileBytes() > 11 * source.fileBytes())
+                .max(Comparator.comparingLong(MemberDatabase::fileBytes));
     }
 
     private static Row columns(String live, String history, String keys, String prefix) {
@@ -124,18 +135,21 @@ record Space() implements Question {
 
     /// Adds what would help, and returns the command for it.
     private static Optional<String> help(
-            MemberDatabase source, ClusterHealth.Clear health, Usage.Read usage, List<Row> rows) {
-        var seen = source.seen();
+            MemberDatabase largest, long fileBytes, ClusterHealth.Clear health, Usage.Read usage, List<Row> rows) {
+        var seen = largest.seen();
         var used = usage.fileBytes() - usage.freeBytes();
-        var hasHistory = 100 * (used - usage.leastBytes()) >= NOTABLE * usage.fileBytes()
-                && source.isWorthShrinkingTo(usage.leastBytes());
+        var hasHistory = 100 * (used - usage.leastBytes()) >= NOTABLE * fileBytes && largest.isWorthShrinkingTo(usage.leastBytes());
         var isLeftToKubernetes = MemberDatabase.servesKubernetes(seen).orElse(false) && !health.isFull();
-        if (source.fills(usage.leastBytes(), 80)) {
+        if (largest.fills(usage.leastBytes(), 80)) {
             rows.add(Row.text(
                     "Live keys take most of the quota, and no compaction frees them. Delete those that nobody needs,"
                             + " or raise "
                             + Refilling.quota(seen) + " on every member." + (health.isFull() ? " Then:" : "")));
             return Optional.of("free space").filter(_ -> health.isFull());
+        }
+        if (health.isFull() && largest.hasRoom() && !largest.isWorthShrinkingTo(usage.leastBytes())) {
+            rows.add(Row.text("The database has room again, and only the alarm is left. This disarms it:"));
+            return Optional.of("free space");
         }
         if (hasHistory) {
             rows.add(Row.text(Refilling.advice(seen)));
@@ -145,8 +159,8 @@ record Space() implements Question {
                     "Compacting and defragmenting would leave about " + Amounts.bytes(usage.leastBytes()) + ":"));
             return Optional.of("free space");
         }
-        if (source.isWorthShrinkingTo(used)) {
-            rows.add(Row.text("etcd uses free pages again. Defragmenting would give " + Amounts.bytes(usage.freeBytes())
+        if (largest.isWorthShrinkingTo(used)) {
+            rows.add(Row.text("etcd uses free pages again. Defragmenting would give " + Amounts.bytes(fileBytes - used)
                     + " back to the disk:"));
             return Optional.of("defragment cluster");
         }

@@ -59,12 +59,12 @@ final class Freeing {
     Planned planned() {
         var isKnown = !compacts || usage.isPresent();
         var worthIt = voters.stream()
-                .filter(one -> health.isFull() || !isKnown || one.isWorthShrinkingTo(left(one)))
+                .filter(one -> (health.isFull() ? !one.hasRoom() : !isKnown) || one.isWorthShrinkingTo(left(one)))
                 .toList();
         var pauses = isKnown ? Pauses.of(now, worthIt, this::left) : Pauses.unsure(now, worthIt);
         return liveDataFills()
                 .or(this::fullLearner)
-                .or(() -> pauses.isEmpty() ? Optional.of(nothingToFree()) : pauses.refusal(refusals))
+                .or(() -> pauses.isEmpty() && !health.isFull() ? Optional.of(nothingToFree()) : pauses.refusal(refusals))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> now.planWithoutComparison(
                         "free space in " + now.ask().cluster(), List.of(), remarks(pauses), steps(pauses)));
@@ -126,6 +126,19 @@ final class Freeing {
     }
 
     private List<String> remarks(Pauses pauses) {
+        var remarks = new ArrayList<>(pauses.isEmpty()
+                ? List.of(Plan.CAUSE + "The alarm NOSPACE is still raised, so etcd refuses writes. The members that"
+                        + " are up have room below their quota.")
+                : shrinking(pauses));
+        health.voters().stream()
+                .filter(member -> !health.healthy(member) && health.isFull())
+                .forEach(down -> remarks.add(Plan.AFTERWARDS + down.where() + " keeps its full database. When it is"
+                        + " back, it can raise the alarm again. Then ask `free space` once more."));
+        remarks.add(Plan.AFTERWARDS + Refilling.advice(now.seen()));
+        return remarks;
+    }
+
+    private List<String> shrinking(Pauses pauses) {
         var remarks = new ArrayList<String>();
         if (health.isFull()) {
             remarks.add(Plan.CAUSE + "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
@@ -141,11 +154,6 @@ final class Freeing {
         leftToKubernetes().ifPresent(remarks::add);
         remarks.addAll(pauses.remarks());
         remarks.addAll(pauses.leftOut());
-        health.voters().stream()
-                .filter(member -> !health.healthy(member) && health.isFull())
-                .forEach(down -> remarks.add(Plan.AFTERWARDS + down.where() + " keeps its full database. When it is"
-                        + " back, it can raise the alarm again. Then ask `free space` once more."));
-        remarks.add(Plan.AFTERWARDS + Refilling.advice(now.seen()));
         return remarks;
     }
 

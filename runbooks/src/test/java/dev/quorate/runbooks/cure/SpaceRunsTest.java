@@ -303,6 +303,32 @@ class SpaceRunsTest {
         assertThat(bot.answer("alice", "space")).contains("/service/", "Live keys take most of the quota");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {2048, 12_000})
+    void after_the_quota_was_raised_the_alarm_is_disarmed_without_a_pause(long live) throws InterruptedException {
+        bot.cluster.databases().serveKubernetes();
+        List.of(1, 2, 3).forEach(bot.cluster::unreachable);
+        bot.cluster.databases().fill(live * MIB, 10 * MIB, 0, 2 * live * MIB);
+        bot.cluster.raise(new Alarm(bot.cluster.memberOn(2), Alarm.Kind.NOSPACE));
+
+        assertThat(bot.answer("alice", "space")).contains("only the alarm is left", "free space");
+        assertThat(bot.answer("alice", "preview free space")).doesNotContain("is dropped", "blocked");
+        bot.runs("free space");
+
+        done();
+        assertThat(bot.kinds()).endsWith("Disarm").doesNotContain("Compact", "Defragment");
+    }
+
+    @Test
+    void space_tells_of_the_largest_file_also_if_another_member_sent_the_snapshot() throws InterruptedException {
+        fillFor("defragment cluster");
+        bot.runs("defragment member 10.0.1.2");
+        done();
+
+        assertThat(bot.answer("alice", "space"))
+                .contains("has 700 MiB", "On 10.0.1.2: ", "400 MiB back", "defragment cluster");
+    }
+
     @Test
     void a_database_too_large_to_read_first_halts_before_the_disarm_if_it_stays_full() throws InterruptedException {
         bot.cluster.databases().fill(3000 * MIB, 10 * MIB, 0, QUOTA);
