@@ -7,12 +7,13 @@ import dev.quorate.core.database.Bytes;
 import dev.quorate.core.database.KeyUsage;
 import dev.quorate.core.port.Disk;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.SnapshotRequest;
+import io.etcd.jetcd.api.SnapshotResponse;
 import io.grpc.Channel;
 import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -78,7 +79,7 @@ final class ContentsCall {
         }
         var deadline = Waits.deadline(within);
         try {
-            return connected(endpoint, deadline, line -> usage(line, deadline));
+            return usage(endpoint, deadline);
         } catch (StatusRuntimeException | Trust.Unusable e) {
             return new Usage.Unread(SilenceCause.of(e, endpoint, within).clause());
         } finally {
@@ -87,57 +88,87 @@ final class ContentsCall {
     }
 
     private <T> T connected(Url endpoint, Deadline deadline, Function<Channel, T> call) {
-        var channel = dialer.builder(endpoint, CONNECT)
-                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-                .build();
+        var channel = builder(endpoint).build();
         try {
-            return call.apply(logins.on(channel, endpoint, deadline.minimum(Waits.deadline(CONNECT))));
+            return call.apply(loggedIn(channel, endpoint, deadline));
         } finally {
             channel.shutdownNow();
         }
     }
 
+    private NettyChannelBuilder builder(Url endpoint) {
+        return dialer.builder(endpoint, CONNECT).keepAliveTime(PING_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private Channel loggedIn(ManagedChannel channel, Url endpoint, Deadline deadline) {
+        return logins.on(channel, endpoint, deadline.minimum(Waits.deadline(CONNECT)));
+    }
+
     /// Only the whole file tells free pages from used ones, so it goes to the disk. It loses its name as soon as it is
     /// open: nobody can open it, and not even a crash leaves it behind.
-    private Usage usage(Channel line, Deadline deadline) {
+    private Usage usage(Url endpoint, Deadline deadline) {
         try {
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             var path = Files.createTempFile(directory, "space", PartialSnapshot.ENDING);
             try (var file = FileChannel.open(
                     path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
-                return download(line, deadline, file)
-                        ? KeyUsage.of(new Downloaded(file, file.size(), deadline))
-                        : new Usage.Unread("the disk of " + directory + " has no room for a copy of the database");
+                download(endpoint, deadline, file);
+                return KeyUsage.of(new Downloaded(file, file.size(), deadline));
             }
+        } catch (NoRoom _) {
+            return new Usage.Unread("the disk of " + directory + " has no room for a copy of the database");
         } catch (IOException _) {
             return new Usage.Unread(
                     deadline.isExpired() ? "reading it took too long" : "I cannot keep a copy of it in " + directory);
         }
     }
 
-    /// Returns false as soon as the rest would take room that the record needs.
-    private boolean download(Channel line, Deadline deadline, FileChannel file) throws IOException {
-        var parts = MaintenanceGrpc.newBlockingStub(line)
-                .withDeadline(deadline)
-                .snapshot(SnapshotRequest.getDefaultInstance());
-        var nextCheck = 0L;
-        while (parts.hasNext()) {
-            var part = parts.next();
+    private void download(Url endpoint, Deadline deadline, FileChannel file) throws IOException {
+        try (var stream = new SnapshotStream(builder(endpoint))) {
+            var whole = stream.into(new Writing(file, directory), channel -> loggedIn(channel, endpoint, deadline));
+            try {
+                Waits.answer(whole, deadline);
+            } catch (StatusRuntimeException e) {
+                // What the network does comes as a status. Only our own disk fails with an IOException.
+                if (whole.isCompletedExceptionally() && whole.exceptionNow() instanceof IOException ours) {
+                    throw ours;
+                }
+                throw e;
+            }
+        }
+    }
+
+    private static final class NoRoom extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+
+    /// Breaks off as soon as the rest would take room that the record needs.
+    private static final class Writing implements SnapshotStream.Sink {
+        private final FileChannel file;
+        private final Path directory;
+        private long nextCheck;
+
+        Writing(FileChannel file, Path directory) {
+            this.file = file;
+            this.directory = directory;
+        }
+
+        @Override
+        public void take(SnapshotResponse piece) throws IOException {
             if (file.position() >= nextCheck) {
-                nextCheck += CHECKED_BYTES;
                 var disk = Files.getFileStore(directory);
                 var room = new Disk.Room(
-                        directory.toString(), disk.getUsableSpace() - part.getRemainingBytes(), disk.getTotalSpace());
+                        directory.toString(), disk.getUsableSpace() - piece.getRemainingBytes(), disk.getTotalSpace());
                 if (room.freeBytes() < room.neededBytes()) {
-                    return false;
+                    throw new NoRoom();
                 }
+                nextCheck += CHECKED_BYTES;
             }
-            for (var bytes = part.getBlob().asReadOnlyByteBuffer(); bytes.hasRemaining(); ) {
+            for (var bytes = piece.getBlob().asReadOnlyByteBuffer(); bytes.hasRemaining(); ) {
                 file.write(bytes);
             }
         }
-        return true;
     }
 
     private record Downloaded(FileChannel file, long size, Deadline deadline) implements Bytes {

@@ -10,6 +10,7 @@ import dev.quorate.core.port.Outcome.Refused;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Response;
 import io.etcd.jetcd.options.GetOption;
+import io.grpc.ClientInterceptors;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,10 @@ final class SnapshotSaver {
             var at = clock.now();
             var before = session.await(session.client().getKVClient().get(probe(), ownView()))
                     .getHeader();
-            var end = arrived(stream.into(part, session.login()), part, still, transfer);
+            var whole = stream.into(
+                    piece -> piece.getBlob().writeTo(part),
+                    channel -> ClientInterceptors.intercept(channel, session.login()));
+            var end = arrived(whole, part, still, transfer);
             if (end == End.BROKEN_OFF) {
                 return new NotNow("The snapshot was canceled as asked. None was kept.");
             }

@@ -3,7 +3,7 @@ package dev.quorate.etcd;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
-import io.grpc.ClientInterceptor;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -12,7 +12,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.util.function.Function;
 import java.util.concurrent.CompletableFuture;
 
 /// Receives one snapshot on a thread of its own, which also writes it. etcd sends pieces of 32 KiB; handing each to
@@ -32,16 +32,20 @@ final class SnapshotStream implements AutoCloseable {
                 .build();
     }
 
+    /// Takes the pieces on the stream's thread. An exception ends the snapshot.
+    interface Sink {
+        void take(SnapshotResponse piece) throws IOException;
+    }
+
     /// Has no deadline: a snapshot may take as long as it keeps arriving, and the caller watches that.
-    CompletableFuture<Boolean> into(OutputStream sink, ClientInterceptor login) {
+    CompletableFuture<Boolean> into(Sink sink, Function<ManagedChannel, Channel> login) {
         var whole = new CompletableFuture<Boolean>();
-        MaintenanceGrpc.newStub(channel)
-                .withInterceptors(login)
+        MaintenanceGrpc.newStub(login.apply(channel))
                 .snapshot(SnapshotRequest.getDefaultInstance(), new StreamObserver<>() {
                     @Override
                     public void onNext(SnapshotResponse piece) {
                         try {
-                            piece.getBlob().writeTo(sink);
+                            sink.take(piece);
                         } catch (IOException e) {
                             whole.completeExceptionally(e);
                         }
