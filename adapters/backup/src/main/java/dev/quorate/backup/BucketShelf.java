@@ -20,7 +20,8 @@ public record BucketShelf(S3Bucket bucket, String cluster) implements Shelf {
     /// S3 takes 10,000 parts of at least 5 MiB, so a snapshot may have 78 GiB.
     static final int PART_BYTES = 8 << 20;
 
-    private static final int MOST_PAGES = 20;
+    /// Enough for 50,000 snapshots.
+    private static final int MOST_PAGES = 100;
 
     @Override
     public String name() {

@@ -100,10 +100,10 @@ public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
                     .filter(EncryptedPlace::isCopy)
                     .map(copy -> copy.substring(0, copy.length() - ENDING.length()))
                     .filter(name -> names.contains(name + NOTE))
+                    // A bucket may forbid deleting, and then grows for years. Our names end with their time.
+                    .sorted(Comparator.comparing(name -> name.substring(name.lastIndexOf('-') + 1), Comparator.reverseOrder()))
+                    .limit(MOST_COPIES)
                     .toList();
-            if (complete.size() > MOST_COPIES) {
-                throw new IOException("it has more than " + MOST_COPIES + " snapshots. Move old ones away");
-            }
             var copies = new ArrayList<Snapshot>();
             for (var name : complete) {
                 try (var note = visit.read(name + NOTE)) {

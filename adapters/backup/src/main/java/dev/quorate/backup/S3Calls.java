@@ -185,7 +185,19 @@ final class S3Calls implements AutoCloseable {
                 .map(xml -> text(xml, "Code"))
                 .filter(word -> word.length() <= LONGEST_CODE && word.chars().allMatch(Character::isLetterOrDigit))
                 .orElse("");
-        return new IOException((bucket.server() + " answers HTTP " + response.statusCode() + " " + code).strip());
+        return new IOException((bucket.server() + " answers HTTP " + response.statusCode() + " " + code).strip() + advice(code));
+    }
+
+    private String advice(String code) {
+        return switch (code) {
+            case "SignatureDoesNotMatch" -> ". Check the secret in `secret-key-file`";
+            case "InvalidAccessKeyId" -> ". Check `access-key-id`";
+            case "AuthorizationHeaderMalformed", "PermanentRedirect" ->
+                ". Check that `url` and `region` (now " + bucket.region() + ") name the bucket's region";
+            case "NoSuchBucket" -> ". Create the bucket " + bucket.name() + ", or correct `url`";
+            case "RequestTimeTooSkewed" -> ". Check the clock of my machine";
+            default -> "";
+        };
     }
 
     private static Optional<XmlElement> parsed(Response response) {

@@ -1,5 +1,7 @@
 package dev.quorate.backup;
 
+import dev.quorate.core.cluster.Snapshot;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,6 +39,20 @@ final class FolderShelfTest extends PlaceContract {
                 .isTrue();
 
         assertThat(names()).containsExactlyInAnyOrder("one.db.age", "one.db.properties");
+    }
+
+    @Test
+    void a_place_that_forbids_deleting_still_gives_its_newest_after_years() throws Exception {
+        var folder = Files.createDirectories(home.resolve("mounted/prod"));
+        var start = Instant.parse("2025-01-01T00:00:00Z");
+        for (var hour = 0; hour <= 2100; hour++) {
+            var at = start.plusSeconds(3600L * hour);
+            var name = (hour < 2100 ? "prod-scheduled-" : "prod-") + at.toString().replaceAll("[-:]", "") + ".db";
+            Files.createFile(folder.resolve(name + ".age"));
+            Files.writeString(folder.resolve(name + ".properties"), "time=" + at + "\nbytes=1\nrevision=" + hour);
+        }
+
+        assertThat(place().list(Brake.NEVER)).extracting(Snapshot::revision).startsWith(2100L, 2099L).endsWith(101L);
     }
 
     @Test
