@@ -101,7 +101,8 @@ public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
                     .map(copy -> copy.substring(0, copy.length() - ENDING.length()))
                     .filter(name -> names.contains(name + NOTE))
                     // A bucket may forbid deleting, and then grows for years. Our names end with their time.
-                    .sorted(Comparator.comparing(name -> name.substring(name.lastIndexOf('-') + 1), Comparator.reverseOrder()))
+                    .sorted(Comparator.comparing(
+                            name -> name.substring(name.lastIndexOf('-') + 1), Comparator.reverseOrder()))
                     .limit(MOST_COPIES)
                     .toList();
             var copies = new ArrayList<Snapshot>();

@@ -185,7 +185,8 @@ final class S3Calls implements AutoCloseable {
                 .map(xml -> text(xml, "Code"))
                 .filter(word -> word.length() <= LONGEST_CODE && word.chars().allMatch(Character::isLetterOrDigit))
                 .orElse("");
-        return new IOException((bucket.server() + " answers HTTP " + response.statusCode() + " " + code).strip() + advice(code));
+        return new IOException(
+                (bucket.server() + " answers HTTP " + response.statusCode() + " " + code).strip() + advice(code));
     }
 
     private String advice(String code) {

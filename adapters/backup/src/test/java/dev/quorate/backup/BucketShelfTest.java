@@ -70,7 +70,8 @@ final class BucketShelfTest extends PlaceContract {
     void a_wrong_key_is_named_by_its_code() throws Exception {
         var wrong = new EncryptedPlace(new BucketShelf(bucket("backups", "another"), "prod"), place().keys());
 
-        assertThatThrownBy(wrong::tryOut).hasMessage(address + " answers HTTP 403 SignatureDoesNotMatch. Check the secret in `secret-key-file`");
+        assertThatThrownBy(wrong::tryOut)
+                .hasMessage(address + " answers HTTP 403 SignatureDoesNotMatch. Check the secret in `secret-key-file`");
     }
 
     @Test

@@ -1,13 +1,13 @@
 package dev.quorate.backup;
 
-import dev.quorate.core.cluster.Snapshot;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,12 +47,16 @@ final class FolderShelfTest extends PlaceContract {
         var start = Instant.parse("2025-01-01T00:00:00Z");
         for (var hour = 0; hour <= 2100; hour++) {
             var at = start.plusSeconds(3600L * hour);
-            var name = (hour < 2100 ? "prod-scheduled-" : "prod-") + at.toString().replaceAll("[-:]", "") + ".db";
+            var name =
+                    (hour < 2100 ? "prod-scheduled-" : "prod-") + at.toString().replaceAll("[-:]", "") + ".db";
             Files.createFile(folder.resolve(name + ".age"));
             Files.writeString(folder.resolve(name + ".properties"), "time=" + at + "\nbytes=1\nrevision=" + hour);
         }
 
-        assertThat(place().list(Brake.NEVER)).extracting(Snapshot::revision).startsWith(2100L, 2099L).endsWith(101L);
+        assertThat(place().list(Brake.NEVER))
+                .extracting(Snapshot::revision)
+                .startsWith(2100L, 2099L)
+                .endsWith(101L);
     }
 
     @Test

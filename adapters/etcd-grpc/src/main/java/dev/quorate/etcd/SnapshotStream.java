@@ -12,8 +12,8 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.util.function.Function;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// Receives one snapshot on a thread of its own, which also writes it. etcd sends pieces of 32 KiB; handing each to
 /// another thread, as jetcd does, costs more than hashing it. A slow disk slows the sender down and fills no memory.

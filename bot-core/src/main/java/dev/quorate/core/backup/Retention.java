@@ -62,7 +62,10 @@ final class Retention {
             return Optional.of("a CORRUPT alarm was raised");
         }
         var had = keys(before).orElse(0);
-        var has = later.stream().flatMapToLong(one -> keys(one).stream()).findFirst().orElse(had);
+        var has = later.stream()
+                .flatMapToLong(one -> keys(one).stream())
+                .findFirst()
+                .orElse(had);
         return had >= FEW_KEYS && has <= had / 10
                 ? Optional.of("the number of keys fell from " + had + " to " + has)
                 : Optional.empty();

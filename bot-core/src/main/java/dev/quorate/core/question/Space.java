@@ -1,6 +1,5 @@
 package dev.quorate.core.question;
 
-import java.util.Comparator;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -16,6 +15,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,7 +85,8 @@ record Space() implements Question {
         var fileBytes = larger.map(MemberDatabase::fileBytes).orElse(usage.fileBytes());
         rows.add(Row.headline("The database of " + source.seen().name() + " has " + Amounts.bytes(fileBytes)
                 + larger.map(one -> " on " + one.where()).orElse("")
-                + larger.orElse(source).quota()
+                + larger.orElse(source)
+                        .quota()
                         .map(quota -> ", " + 100 * fileBytes / quota + "% of its quota")
                         .orElse("")
                 + (health.isFull() ? ". Writes are refused (alarm NOSPACE)." : ".")));
@@ -138,7 +139,8 @@ record Space() implements Question {
             MemberDatabase largest, long fileBytes, ClusterHealth.Clear health, Usage.Read usage, List<Row> rows) {
         var seen = largest.seen();
         var used = usage.fileBytes() - usage.freeBytes();
-        var hasHistory = 100 * (used - usage.leastBytes()) >= NOTABLE * fileBytes && largest.isWorthShrinkingTo(usage.leastBytes());
+        var hasHistory = 100 * (used - usage.leastBytes()) >= NOTABLE * fileBytes
+                && largest.isWorthShrinkingTo(usage.leastBytes());
         var isLeftToKubernetes = MemberDatabase.servesKubernetes(seen).orElse(false) && !health.isFull();
         if (largest.fills(usage.leastBytes(), 80)) {
             rows.add(Row.text(

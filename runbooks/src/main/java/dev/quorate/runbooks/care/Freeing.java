@@ -64,7 +64,8 @@ final class Freeing {
         var pauses = isKnown ? Pauses.of(now, worthIt, this::left) : Pauses.unsure(now, worthIt);
         return liveDataFills()
                 .or(this::fullLearner)
-                .or(() -> pauses.isEmpty() && !health.isFull() ? Optional.of(nothingToFree()) : pauses.refusal(refusals))
+                .or(() ->
+                        pauses.isEmpty() && !health.isFull() ? Optional.of(nothingToFree()) : pauses.refusal(refusals))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> now.planWithoutComparison(
                         "free space in " + now.ask().cluster(), List.of(), remarks(pauses), steps(pauses)));
@@ -126,10 +127,12 @@ final class Freeing {
     }
 
     private List<String> remarks(Pauses pauses) {
-        var remarks = new ArrayList<>(pauses.isEmpty()
-                ? List.of(Plan.CAUSE + "The alarm NOSPACE is still raised, so etcd refuses writes. The members that"
-                        + " are up have room below their quota.")
-                : shrinking(pauses));
+        var remarks = new ArrayList<>(
+                pauses.isEmpty()
+                        ? List.of(Plan.CAUSE
+                                + "The alarm NOSPACE is still raised, so etcd refuses writes. The members that"
+                                + " are up have room below their quota.")
+                        : shrinking(pauses));
         health.voters().stream()
                 .filter(member -> !health.healthy(member) && health.isFull())
                 .forEach(down -> remarks.add(Plan.AFTERWARDS + down.where() + " keeps its full database. When it is"

@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
 /// Makes a new cluster on the old hosts from a snapshot, for when no data directory
 /// is usable. What was written after the snapshot is lost, and so is all v2 data.
 public final class RestoreCluster implements Runbook {
+    private static final String ANYWAY = "To restore a snapshot anyway, stop etcd on every member. That is an outage,"
+            + " but deletes nothing. Then ask again. The restore moves the current data aside.";
+
     @Override
     public String name() {
         return "restore-cluster";
@@ -56,6 +59,13 @@ public final class RestoreCluster implements Runbook {
             case ClusterHealth.Clear health
             when new Copies(seen, health).lost().isPresent() && seen.snapshot().isPresent() ->
                 hasLostData(new Copies(seen, health), refusals);
+            case ClusterHealth.Clear _
+            when lossAfter(ask, seen).isPresent() ->
+                refusals.no(
+                        "The cluster has a quorum. After that snapshot "
+                                + lossAfter(ask, seen).orElseThrow()
+                                + ". A restore would lose all writes since the snapshot.",
+                        ANYWAY);
             case ClusterHealth.Clear health ->
                 refusals.no(
                         "The cluster has not lost its quorum: "
@@ -94,8 +104,13 @@ public final class RestoreCluster implements Runbook {
                         + copies.cluster().revision() + ". It had revision "
                         + then.revision() + " at " + copies.time(then.at())
                         + ", and no snapshot is newer than its current data.",
-                "To restore a snapshot anyway, stop etcd on every member. That is an outage, but deletes nothing. Then"
-                        + " ask again. The restore moves the current data aside.");
+                ANYWAY);
+    }
+
+    /// Why retention holds the snapshot that was named, as a clause.
+    private static Optional<String> lossAfter(Ask ask, ClusterState seen) {
+        return snapshot(seen, ask.word("SNAPSHOT"))
+                .flatMap(one -> one.provenance().held());
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Snapshot;
@@ -140,6 +141,20 @@ class RestoreTest {
     @Test
     void the_sentences_are_those_that_a_person_has_read() {
         Golden.matches("refusals-restore", Refused.table(cases()));
+    }
+
+    /// The revision has only risen, so nothing but the snapshot's note tells of the loss.
+    @Test
+    void a_healthy_cluster_whose_keys_were_deleted_is_told_the_way_to_its_snapshot() {
+        var held = new Snapshot(Scene.AT.minusSeconds(600), "/snapshots/before.db", 20_512, "ab".repeat(32), 1)
+                .with(Provenance.OF_A_PLAN.heldBecause("the number of keys fell from 5000 to 0"));
+        var scene = SceneFactory.OLD.of(3).snapshot(held);
+
+        assertThat(new RunbookCall(new RestoreCluster(), "restore cluster from before.db", scene)
+                        .refusal()
+                        .text())
+                .contains("the number of keys fell from 5000 to 0", "stop etcd on every member")
+                .doesNotContain("which member is down");
     }
 
     /// The restore's card names the id of a cluster that was never created.
