@@ -80,7 +80,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
         if (seen.unit(host).isEmpty()) {
             return finding.meaning(withoutLogin(host))
                     .curedBy(new Cure.ByHand(
-                            "Read etcd's log on " + host + ". Where systemd runs etcd:",
+                            "Read etcd's log on " + host + ". Under systemd, it is in the journal:",
                             "journalctl -u 'etcd*' -n 100"));
         }
         var log = seen.exam().log(host);

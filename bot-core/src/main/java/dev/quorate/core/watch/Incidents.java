@@ -101,7 +101,7 @@ final class Incidents {
                 messages.begin(topic, trouble, since, report);
                 course.relapse.called();
             });
-        } else if (told.filter(old -> !old.isOpen()).isPresent() && !lasting.isEmpty()) {
+        } else if (told.filter(old -> !old.isOpen()).isPresent() && !news.containsAll(lasting)) {
             var back = told.orElseThrow().back(course.suspicion.since(lasting).orElse(look.at()));
             explain(topic, trouble, course, look, report -> messages.change(back, trouble, report));
         } else if ((!news.isEmpty() || told.filter(Incident::isOpen).isPresent())

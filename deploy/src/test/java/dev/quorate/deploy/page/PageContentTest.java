@@ -3,6 +3,7 @@ package dev.quorate.deploy.page;
 import static dev.quorate.deploy.page.PageStage.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
@@ -64,6 +65,23 @@ final class PageContentTest {
 
         assertThat(alice.get("/").body()).contains("The watch is 3 min behind");
         assertThat(alice.get("/clusters/prod").body()).contains("This look is old");
+    }
+
+    @Test
+    void the_history_calls_no_member_down_that_may_only_have_shut_the_bot_out() {
+        var view = stage.look("prod");
+        var second = stage.clock.now().getEpochSecond();
+        var none = Past.Point.NOT_READ;
+        var points = List.of(
+                new Past.Point(second - 120, true, false, 5, 5, 100, 100),
+                new Past.Point(second - 60, false, false, none, none, none, none));
+        var past = new Past(Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of())), List.of());
+        stage.show(new ClusterView(
+                view.inventory(), true, view.seen(), view.headline(), List.of(), past, Optional.empty()));
+
+        assertThat(alice.get("/clusters/prod").body())
+                .contains("no answer from")
+                .doesNotContain(">down");
     }
 
     @Test

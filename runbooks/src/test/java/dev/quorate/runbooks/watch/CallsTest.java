@@ -177,6 +177,18 @@ final class CallsTest {
     }
 
     @Test
+    void while_it_is_quiet_another_members_death_does_not_reopen_an_old_message() throws InterruptedException {
+        bot.cluster().kill(2);
+        bot.seconds(30);
+        bot.cluster().revive(2);
+        bot.seconds(30);
+        bot.reply("alice", "quiet 1h");
+        bot.cluster().kill(3);
+        bot.seconds(30);
+        assertThat(bot.message().stage()).isEqualTo(Notice.Incident.Stage.OVER);
+    }
+
+    @Test
     void status_does_not_say_that_nothing_is_open_above_an_incident() throws InterruptedException {
         bot.cluster().kill(2);
         bot.seconds(20);

@@ -109,7 +109,7 @@ record Chart(String title, String top, String middle, List<Series> series, List<
 
     private static String last(List<Past.Point> points, ToLongFunction<Past.Point> read, Unit unit) {
         if (!points.isEmpty() && !points.getLast().up()) {
-            return "down";
+            return "no answer";
         }
         return points.reversed().stream()
                 .map(read::applyAsLong)

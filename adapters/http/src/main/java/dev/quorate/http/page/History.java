@@ -107,7 +107,8 @@ record History(List<Lanes> lanes, List<Chart> charts, List<Event> events) {
         return up;
     }
 
+    /// A member that turns the bot away, or defragments, has no reading either.
     private static String word(Past.Point point) {
-        return !point.up() ? "down" : point.leader() ? "leader" : "up";
+        return !point.up() ? "no answer" : point.leader() ? "leader" : "up";
     }
 }
