@@ -168,9 +168,9 @@ record StepAttempt(Plan plan, Mark mark) {
                         plan.fingerprint().facts().get("cluster"));
     }
 
-    /// An undo restores a host even without a quorum, because its voter may be the missing one.
+    /// An undo or a restart restores a host even without a quorum, because its voter may be the missing one.
     private boolean givesBack() {
-        return mark.isBack()
+        return (mark.isBack() || plan.bringsBack(mark.step()))
                 && effects().host().isPresent()
                 && !effects().stops()
                 && effects().quorum() instanceof Change.Free;

@@ -32,6 +32,7 @@ final class TrialGate {
     /// Whether a trial must come before this step.
     boolean isDue(Progress progress, Mark mark) {
         return !mark.isBack()
+                && !plan.bringsBack(mark.step())
                 && (progress.changesFirst(mark) || isFirstWithoutReturn(mark.step()))
                 && passed.filter(last -> last.step() == mark.step()
                                 || clock.elapsed().minus(last.at()).compareTo(FRESH) < 0)

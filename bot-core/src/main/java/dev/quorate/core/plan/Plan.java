@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Version;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// What will be done, as a value. Two plans are the same if and only if their canonical texts are equal. The Digest
@@ -117,6 +118,18 @@ public record Plan(
     /// Steps are counted from 1, as people do.
     public Step step(int number) {
         return steps.get(number - 1);
+    }
+
+    /// Whether this step unmasks or starts a member that was serving until the plan stopped it for a restart. That
+    /// member's vote may be the one that the cluster lacks, so the step must not wait for the cluster.
+    public boolean bringsBack(int number) {
+        return IntStream.of(number - 1, number - 2)
+                .filter(stop -> stop >= 1 && stop + 2 <= steps.size())
+                .anyMatch(stop -> step(stop).action() instanceof Action.StopMember(var stopped, _, _)
+                        && step(stop + 1).action() instanceof Action.UnmaskAndReload(var unmasked, _)
+                        && step(stop + 2).action() instanceof Action.Start(var started, _, _)
+                        && stopped.equals(unmasked)
+                        && stopped.equals(started));
     }
 
     /// Whether this is the last step and compares the members' data. All changes come before such a step.

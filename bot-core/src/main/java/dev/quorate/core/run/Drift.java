@@ -31,10 +31,11 @@ import java.util.stream.Stream;
 public final class Drift {
     private Drift() {}
 
-    /// Returns the differences that currently block this run's next step.
+    /// Returns the differences that currently block this run's next step. The second half of a restart gives back what
+    /// the first has taken, as an undo does.
     public static List<Fingerprint.Difference> of(Progress run, Fingerprint now) {
         var plan = run.request().plan();
-        return run.mark().isBack()
+        return run.mark().isBack() || plan.bringsBack(run.mark().step())
                 ? blockingUndo(plan, run.begun(), run.baseline(), now)
                 : unexplained(plan, run.begun(), run.baseline(), now).stream()
                         .filter(difference -> !isNewBoot(difference))

@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 final class RestartMembersLabTest {
     private static final Kind KIND = Kind.of("kubespray", "trixie").withTls();
     private static final Duration SOON = Duration.ofSeconds(90);
+    /// A run waits five minutes for a member to come back.
+    private static final Duration HALT = Duration.ofMinutes(7);
+    private static final String DROP_INS = "/etc/systemd/system/etcd.service.d";
     private static final String KEY = "etc/ssl/etcd/etcd.key";
 
     @AfterAll
@@ -27,14 +30,8 @@ final class RestartMembersLabTest {
     @Test
     void no_member_is_stopped_that_would_not_come_back_though_the_bot_dies_and_a_disk_fills()
             throws InterruptedException, IOException {
-        var choices = new ArrayList<>(KIND.choices());
-        choices.add("--static");
-        Lab.boot(3, choices);
-        var etcd = Gateway.of(KIND);
-        var followers = IntStream.rangeClosed(1, 3)
-                .filter(host -> !etcd.leads(host))
-                .boxed()
-                .toList();
+        var etcd = booted();
+        var followers = followers(etcd);
         int first = followers.get(0);
         int second = followers.get(1);
         var before = List.of(start(1), start(2), start(3));
@@ -54,9 +51,7 @@ final class RestartMembersLabTest {
                     .contains("certificate-unusable", "does not belong to");
             Files.write(Lab.file(second, KEY), key);
 
-            Await.holds(
-                    "a healthy cluster", SOON, () -> bot.says("alice", "health").code() == 0);
-            var plan = bot.asked("restart members because it is a drill");
+            var plan = asked(bot);
             bot.says("bob", "approve " + plan, "--no-wait");
             Await.holds("a stop of the first", SOON, () -> !etcd.isHealthy(first));
             bot.kill();
@@ -79,6 +74,93 @@ final class RestartMembersLabTest {
                     .isTrue();
             var _ = counter.endsWithEveryNumberAt(second);
         }
+    }
+
+    @Test
+    @Tag("patient")
+    void a_member_that_is_killed_while_another_is_stopped_costs_the_quorum_only_until_that_one_is_back()
+            throws InterruptedException, IOException {
+        var etcd = booted();
+        int first = followers(etcd).get(0);
+        int second = followers(etcd).get(1);
+        var leader = 6 - first - second;
+        var before = start(second);
+
+        try (var bot = LabBot.ofTheLab();
+                var counter = Counter.at(etcd, List.of(1, 2, 3))) {
+            // A slow start keeps the first member away for long enough.
+            Lab.on(
+                    first,
+                    "sudo mkdir -p " + DROP_INS + " && printf '[Service]\\nExecStartPre=/bin/sleep 8\\n' | sudo tee "
+                            + DROP_INS + "/slow.conf && sudo systemctl daemon-reload");
+            var plan = asked(bot);
+            try (var run = bot.saying("bob", "approve " + plan, "--timeout", "600")) {
+                Await.holds("a stop of the first", SOON, () -> !etcd.isHealthy(first));
+                Lab.hurt(leader, "kill");
+
+                Await.holds("the quorum", SOON, () -> etcd.isHealthy(first) && etcd.isHealthy(second));
+                Await.holds(
+                        "a run that waits",
+                        SOON,
+                        () -> bot.says("alice", "status").text().contains("for 10.0.1." + leader + " to come back"));
+                assertThat(start(second)).isEqualTo(before);
+
+                Lab.heal();
+                var ended = run.end(HALT);
+                assertThat(ended.code()).as("%s", ended).isZero();
+            }
+            assertThat(start(second)).isNotEqualTo(before);
+            var _ = counter.endsWithEveryNumberAt(leader);
+        }
+    }
+
+    @Test
+    @Tag("patient")
+    void a_member_that_is_killed_before_it_has_caught_up_is_the_last_one_stopped()
+            throws InterruptedException, IOException {
+        var etcd = booted();
+        int first = followers(etcd).get(0);
+        int second = followers(etcd).get(1);
+        var before = List.of(start(first), start(second));
+
+        try (var bot = LabBot.ofTheLab();
+                var counter = Counter.at(etcd, List.of(1, 2, 3))) {
+            var plan = asked(bot);
+            try (var run = bot.saying("bob", "approve " + plan, "--timeout", "600")) {
+                Await.holds("a stop of the first", SOON, () -> !etcd.isHealthy(first));
+                Await.holds("its return", SOON, () -> etcd.isHealthy(first));
+                Lab.hurt(first, "kill");
+
+                // The kill hits the proof of the start, or the wait after it.
+                assertThat(run.end(HALT).text()).containsPattern("needs a person: step [45] failed: 10.0.1." + first);
+            }
+            assertThat(start(second)).isEqualTo(before.get(1));
+
+            Lab.heal();
+            var ended = bot.says("alice", "retry " + plan);
+            assertThat(ended.code()).as("%s", ended).isZero();
+            assertThat(List.of(start(first), start(second))).doesNotContainAnyElementsOf(before);
+            var _ = counter.endsWithEveryNumberAt(first);
+        }
+    }
+
+    private static Gateway booted() throws InterruptedException {
+        var choices = new ArrayList<>(KIND.choices());
+        choices.add("--static");
+        Lab.boot(3, choices);
+        return Gateway.of(KIND);
+    }
+
+    private static List<Integer> followers(Gateway etcd) {
+        return IntStream.rangeClosed(1, 3)
+                .filter(host -> !etcd.leads(host))
+                .boxed()
+                .toList();
+    }
+
+    private static String asked(LabBot bot) throws InterruptedException {
+        Await.holds("a healthy cluster", SOON, () -> bot.says("alice", "health").code() == 0);
+        return bot.asked("restart members because it is a drill");
     }
 
     /// Changes with each start of etcd.

@@ -126,15 +126,32 @@ class RestartMembersTest {
         assertThat(stopped()).containsExactly("10.0.1.1");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "restart members, StopMember, 2",
+        "restart members, UnmaskAndReload, 3",
+        "restart members, Start, 2",
+        "restart member 10.0.1.1, UnmaskAndReload, 2"
+    })
+    void the_stopped_member_is_started_without_a_person_when_the_death_of_another_costs_the_quorum(
+            String ask, String act, int dying) throws InterruptedException {
+        bot.interceptor.before(act, () -> bot.cluster.kill(dying));
+
+        assertThat(runs(ask, RunState.NEEDS_PERSON)).contains("10.0.1." + dying);
+
+        assertThat(kinds()).isEqualTo(ONE);
+        assertThat(bot.answer("alice", "health")).contains("2 of 3 members are up");
+    }
+
     @Test
-    void another_member_killed_in_the_middle_halts_the_run_and_the_stopped_one_comes_back()
-            throws InterruptedException {
-        bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.kill(3));
+    void the_last_member_of_an_upgrade_is_started_too_when_another_dies() throws InterruptedException {
+        install("3.6.17", 1, 2, 3);
+        bot.interceptor.before(
+                "MoveLeader", () -> bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.kill(3)));
 
         runs("restart members", RunState.NEEDS_PERSON);
-        orders("abort", RunState.FAILED);
 
-        assertThat(stopped()).containsExactly("10.0.1.1");
+        assertThat(kinds()).endsWith(ALL);
         assertThat(bot.answer("alice", "health")).contains("2 of 3 members are up");
     }
 
