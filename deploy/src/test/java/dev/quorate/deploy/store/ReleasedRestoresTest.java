@@ -2,7 +2,6 @@ package dev.quorate.deploy.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Lineages;
@@ -11,15 +10,8 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Outbox;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
-import dev.quorate.deploy.config.Store;
-import dev.quorate.deploy.postgres.PostgresServer;
-import dev.quorate.deploy.yaml.SecretFile;
 import dev.quorate.journal.SqlJournal;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ReleasedRestoresTest {
     private static final String RELEASE = "released-store-59d85aa2";
-    private static final Duration LONG = Duration.ofSeconds(60);
 
     /// The id of each of the three clusters before any restore.
     private static final ClusterId FIRST = new ClusterId(0x181c969f82c4656L);
@@ -41,28 +32,12 @@ final class ReleasedRestoresTest {
 
     @Test
     void a_signed_sqlite_file_opens_whole_and_its_runs_go_on() throws Exception {
-        var file = Files.write(folder.resolve("quorate.db"), ReleasedStore.bytes(RELEASE, "quorate.db.gz"));
-        var key = Files.write(folder.resolve("quorate.db.key"), ReleasedStore.bytes(RELEASE, "signing.txt"));
-        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-
-        try (var journal = OpenStore.alone(new Store.Sqlite(file)).journal()) {
-            isWholeAndGoesOn(journal);
-        }
+        ReleasedStore.inSqlite(RELEASE, folder, this::isWholeAndGoesOn);
     }
 
     @Test
     void a_postgresql_database_opens_whole_and_its_runs_go_on() throws Exception {
-        try (var database = PostgresServer.in(folder)) {
-            database.sql(new String(ReleasedStore.bytes(RELEASE, "quorate.sql.gz"), StandardCharsets.UTF_8));
-            var password = new SecretFile(Files.writeString(folder.resolve("password"), PostgresServer.PASSWORD));
-            var store =
-                    new Store.Postgresql(database.address(), password, Optional.empty(), folder, Duration.ofMinutes(5));
-
-            try (var election = new LeaderElection(store, new ReleasedStoreTest.WithoutPauses());
-                    var journal = election.lead().orElseThrow().journal()) {
-                isWholeAndGoesOn(journal);
-            }
-        }
+        ReleasedStore.inPostgresql(RELEASE, folder, this::isWholeAndGoesOn);
     }
 
     private void isWholeAndGoesOn(SqlJournal journal) throws Exception {
@@ -81,11 +56,11 @@ final class ReleasedRestoresTest {
                 .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(entry -> entry.notice() instanceof Notice.Broken);
 
-        try (var engine = ReleasedStore.served(RELEASE, folder, journal.store())) {
-            isDone(journal, "prod-eu");
-            isDone(journal, "prod-us");
-            ReleasedStore.approve(engine, newest(journal, "prod-ap"));
-            isDone(journal, "prod-ap");
+        try (var engine = ReleasedStore.served(RELEASE, folder, journal)) {
+            ReleasedStore.isDone(journal, "prod-eu");
+            ReleasedStore.isDone(journal, "prod-us");
+            ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
+            ReleasedStore.isDone(journal, "prod-ap");
         }
 
         knowsBothIds(journal, "prod-eu");
@@ -94,22 +69,12 @@ final class ReleasedRestoresTest {
     }
 
     private static void knowsBothIds(SqlJournal journal, String cluster) {
-        var restored = newest(journal, cluster).request().plan().clusterId();
+        var restored = ReleasedStore.newest(journal, cluster).request().plan().clusterId();
         var pinned = new Inventory(new ClusterName(cluster), List.of(), List.of(), List.of(), Optional.of(FIRST));
 
         var lineage = new Lineages(journal).of(pinned);
 
         assertThat(lineage.had()).containsExactly(FIRST, restored);
         assertThat(lineage.accepts(restored)).isTrue();
-    }
-
-    private static void isDone(SqlJournal journal, String cluster) {
-        Waiting.until(
-                "the run on " + cluster, LONG, () -> newest(journal, cluster).state() == RunState.DONE);
-    }
-
-    private static Progress newest(SqlJournal journal, String cluster) {
-        return Progress.of(
-                journal.entries(journal.runs(new ClusterName(cluster)).getFirst()));
     }
 }

@@ -1,8 +1,10 @@
 package dev.quorate.deploy.store;
 
+import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.approval.Rule;
+import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
 import dev.quorate.core.observe.Watched;
@@ -11,18 +13,25 @@ import dev.quorate.core.port.ChatPort;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.People.Account;
-import dev.quorate.core.port.Store;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.ScriptedChat;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.run.Place;
 import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunId;
+import dev.quorate.core.run.RunState;
+import dev.quorate.core.watch.WatchSettings;
+import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.kept.KeptCluster;
+import dev.quorate.deploy.postgres.PostgresServer;
+import dev.quorate.deploy.yaml.SecretFile;
+import dev.quorate.journal.SqlJournal;
 import dev.quorate.runbooks.Runbooks;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,12 +40,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /// The store that a bot of a released version left, and a current bot that resumes it with the same configuration.
 final class ReleasedStore {
-    private static final Instant SOON_AFTER = Instant.parse("2026-11-22T02:15:00Z");
+    static final Instant SOON_AFTER = Instant.parse("2026-11-22T02:15:00Z");
+    private static final Duration LONG = Duration.ofSeconds(60);
     private static final List<String> CLUSTERS = List.of("prod-eu", "prod-us", "prod-ap");
 
     private ReleasedStore() {}
@@ -52,21 +63,61 @@ final class ReleasedStore {
         }
     }
 
+    interface Use {
+        void of(SqlJournal journal) throws Exception;
+    }
+
+    static void inSqlite(String release, Path folder, Use use) throws Exception {
+        var file = Files.write(folder.resolve("quorate.db"), bytes(release, "quorate.db.gz"));
+        var key = Files.write(folder.resolve("quorate.db.key"), bytes(release, "signing.txt"));
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        try (var journal = OpenStore.alone(new Store.Sqlite(file)).journal()) {
+            use.of(journal);
+        }
+    }
+
+    static void inPostgresql(String release, Path folder, Use use) throws Exception {
+        try (var database = PostgresServer.in(folder)) {
+            database.sql(new String(bytes(release, "quorate.sql.gz"), StandardCharsets.UTF_8));
+            var password = new SecretFile(Files.writeString(folder.resolve("password"), PostgresServer.PASSWORD));
+            var store =
+                    new Store.Postgresql(database.address(), password, Optional.empty(), folder, Duration.ofMinutes(5));
+            try (var election = new LeaderElection(store, new ReleasedStoreTest.WithoutPauses());
+                    var journal = election.lead().orElseThrow().journal()) {
+                use.of(journal);
+            }
+        }
+    }
+
+    static void isDone(SqlJournal journal, String cluster) {
+        Waiting.until(
+                "the run on " + cluster, LONG, () -> newest(journal, cluster).state() == RunState.DONE);
+    }
+
+    static Progress newest(SqlJournal journal, String cluster) {
+        return Progress.of(
+                journal.entries(journal.runs(new ClusterName(cluster)).getFirst()));
+    }
+
     /// Recovers on the clusters as the old bot left them, a minute after it was killed.
-    static Engine served(Path folder, Store store) throws IOException {
-        return served("released-store", folder, store);
+    static Engine served(Path folder, SqlJournal journal) throws IOException {
+        return served("released-store", folder, journal);
     }
 
     /// `release` is the folder among the resources.
-    static Engine served(String release, Path folder, Store store) throws IOException {
-        var clock = new SettableClock(SOON_AFTER);
+    static Engine served(String release, Path folder, SqlJournal journal) throws IOException {
+        return served(release, folder, journal, WatchSettings.OFF, new SettableClock(SOON_AFTER));
+    }
+
+    static Engine served(String release, Path folder, SqlJournal journal, WatchSettings watch, Clock clock)
+            throws IOException {
         var watched = new ArrayList<Watched>();
         for (var name : CLUSTERS) {
             watched.add(watched(release, folder, name, clock));
         }
         var two = new Rule(2, Set.of("etcd-oncall"), Duration.ofMinutes(15), true, false);
         var policy = new Policy(Map.of(Risk.CHANGING, two, Risk.DESTRUCTIVE, two, Risk.DISASTER, two));
-        var engine = new Engine(new Parts(watched, Runbooks.all(), policy, people(), store, clock));
+        var engine = new Engine(new Parts(watched, Runbooks.all(), policy, people(), journal.store(), clock), watch);
         engine.connect(List.of(new ScriptedChat("console", "unix"), new Away()));
         engine.recover();
         return engine;

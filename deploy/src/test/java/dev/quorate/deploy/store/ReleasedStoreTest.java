@@ -87,7 +87,7 @@ final class ReleasedStoreTest {
                 .hasSize(112)
                 .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(entry -> entry.notice() instanceof Notice.Broken);
-        try (var engine = ReleasedStore.served(folder, journal.store())) {
+        try (var engine = ReleasedStore.served(folder, journal)) {
             awaits(journal, "prod-eu", RunState.DONE);
             for (var cluster : List.of("prod-us", "prod-ap")) {
                 assertThat(newest(journal, cluster).state()).isEqualTo(RunState.WAITING);
