@@ -64,6 +64,11 @@ public final class StateLine {
             return " is up, but writes are refused (alarm "
                     + clear.alarms().getFirst().kind() + "): " + count;
         }
+        // A member has just read through a quorum, so some of the silent ones vote.
+        if (!quorum.holds()) {
+            return " has a quorum, but I reach only " + quorum.healthy() + " of its " + quorum.voters()
+                    + " members. It may have none to spare.";
+        }
         var paused = Findings.defragmenting(findings);
         if (paused.size() == 1
                 && quorum.healthy() + 1 == quorum.voters()

@@ -52,7 +52,8 @@ final class ReleasedCareTest {
         try (var engine = ReleasedStore.served(RELEASE, folder, journal, settings, clock)) {
             ReleasedStore.isDone(journal, "prod-eu");
             engine.watch().lookOnce();
-            assertThat(String.join("\n", engine.watch().remarks(WATCHED))).contains("10.0.1.2 is stopped", "I keep quiet");
+            assertThat(String.join("\n", engine.watch().remarks(WATCHED)))
+                    .contains("10.0.1.2 is stopped", "I keep quiet");
 
             ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-ap"));
             ReleasedStore.isDone(journal, "prod-ap");

@@ -99,6 +99,9 @@ class RecoverTroubleTest {
             assertThat(bot.refusal("alice", "remove member 10.0.1.2" + WHY))
                     .contains("The cluster serves", "do not answer me")
                     .doesNotContain("is lost");
+            assertThat(bot.answer("alice", "health"))
+                    .contains("has a quorum, but I reach only 1 of its 3 members.")
+                    .doesNotContain("1 of 3 members are up");
         }
     }
 
