@@ -22,7 +22,12 @@ public interface SnapshotSupply {
     record Ready(List<String> remarks) implements Result {
         @Override
         public Planned on(Planned planned) {
-            return planned instanceof Plan plan ? plan.remarking(remarks) : planned;
+            return switch (planned) {
+                case Plan plan -> plan.remarking(remarks);
+                // Without a login, a refusal carries the steps that somebody then types.
+                case Refusal(var what, var why, var instead) ->
+                    new Refusal(what, remarks.stream().reduce(why, (text, one) -> text + " " + one), instead);
+            };
         }
     }
 

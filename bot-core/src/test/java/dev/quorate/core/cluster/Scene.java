@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,7 +26,7 @@ public final class Scene {
     private final Set<Integer> unconfigured = new HashSet<>();
     private final List<Alarm> alarms = new ArrayList<>();
     private final Map<Integer, Version> versions = new HashMap<>();
-    private Optional<Snapshot> snapshot = Optional.empty();
+    private List<Snapshot> snapshots = List.of();
     private boolean secure;
     private int leader = 1;
     private long term = 7;
@@ -177,8 +176,8 @@ public final class Scene {
         return this;
     }
 
-    public Scene snapshot(Snapshot newest) {
-        snapshot = Optional.of(newest);
+    public Scene snapshot(Snapshot... newestFirst) {
+        snapshots = List.of(newestFirst);
         return this;
     }
 
@@ -191,7 +190,7 @@ public final class Scene {
                 AT,
                 numbers.stream().map(this::view).toList(),
                 hosts.values().stream().map(SceneHost::view).toList(),
-                snapshot.stream().toList());
+                snapshots);
     }
 
     /// Returns the health, for tests that know that it is clear.

@@ -21,6 +21,7 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
@@ -223,6 +224,16 @@ final class ScheduledSnapshotsTest extends KeeperStories {
                         .refusal()
                         .instead())
                 .contains(furthest);
+    }
+
+    @Test
+    void steps_by_hand_also_say_that_the_second_place_was_not_seen() throws Exception {
+        round.run();
+        Files.move(home.resolve("second"), home.resolve("away"));
+
+        assertThat(obtain("latest").on(new Refusal("I did not plan.", "I have no login.", "Type this.")))
+                .isInstanceOfSatisfying(
+                        Refusal.class, told -> assertThat(told.why()).contains("may have a better snapshot"));
     }
 
     @Test

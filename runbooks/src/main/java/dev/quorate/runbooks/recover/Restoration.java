@@ -7,8 +7,6 @@ import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.MemberId;
-import dev.quorate.core.cluster.Proof;
-import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
@@ -267,7 +265,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 + age.toMinutes() + " min old, revision " + snapshot.revision() + ".");
         remarks.add("The cluster gets new member ids and the new cluster id " + genesis.clusterId()
                 + ". You need not change `cluster-id` in my configuration.");
-        remarks.addAll(doubts());
+        remarks.addAll(new Doubts(snapshot, cluster.seen()).remarks());
         remarks.addAll(jump().remarks());
         alarms(places).forEach(remarks::add);
         cluster.survivors().stream()
@@ -286,30 +284,6 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks;
-    }
-
-    private List<String> doubts() {
-        var doubts = new ArrayList<String>();
-        snapshot.proof()
-                .filter(proof -> proof.kind() == Proof.Kind.DAMAGED)
-                .ifPresent(
-                        proof -> doubts.add("WARNING: A drill found this snapshot damaged: " + proof.detail() + "."));
-        if (snapshot.provenance().maker() == Provenance.Maker.OTHER_TOOL) {
-            doubts.add("WARNING: Another tool made this snapshot. I cannot tell whether it is of " + ask.cluster()
-                    + ". Its age is that of the file, so the data may be older.");
-        }
-        if (snapshot.provenance().maker() == Provenance.Maker.FETCH) {
-            doubts.add("I fetched this snapshot from " + snapshot.copy().orElse("the second place") + ".");
-        }
-        // One with a higher revision has a warning of its own.
-        cluster.seen().snapshots().stream()
-                .filter(one -> one.at().isBefore(snapshot.at()) && one.revision() <= snapshot.revision())
-                .flatMap(one -> one.provenance().held().stream()
-                        .map(why -> "WARNING: This snapshot may lack data that `" + one.fileName() + "` has ("
-                                + one.age(cluster.seen().at()) + " old). Between the two, " + why + "."))
-                .findFirst()
-                .ifPresent(doubts::add);
-        return doubts;
     }
 
     private String givenUp(Survivor one) {

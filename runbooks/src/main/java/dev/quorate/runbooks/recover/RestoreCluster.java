@@ -17,9 +17,11 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.ManifestCopies;
 import dev.quorate.runbooks.steps.Refusals;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Makes a new cluster on the old hosts from a snapshot, for when no data directory
 /// is usable. What was written after the snapshot is lost, and so is all v2 data.
@@ -136,10 +138,18 @@ public final class RestoreCluster implements Runbook {
         }
         return cluster.leftovers(ask)
                 .orElseGet(() -> ByHand.of(cluster.seen(), refusals)
-                        .map(hands -> hands.restore(snapshot.get(), cluster.voters()))
+                        .map(hands -> hands.restore(
+                                snapshot.get(), cluster.voters(), warnings(snapshot.get(), cluster.seen())))
                         .or(() -> new RecoveryGuards(refusals, cluster).refusal(unreached(cluster)))
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> new Restoration(ask, cluster, refusals, snapshot.get()).plan()));
+    }
+
+    private static List<String> warnings(Snapshot snapshot, ClusterState seen) {
+        return Stream.concat(
+                        new Doubts(snapshot, seen).remarks().stream(),
+                        new KeptCopies(seen).warnings(snapshot.revision()).stream())
+                .toList();
     }
 
     /// Unreachable hosts take no part in the restore, and the plan itself warns about them.

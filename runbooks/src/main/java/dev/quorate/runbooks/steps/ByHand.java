@@ -173,7 +173,7 @@ public final class ByHand {
                 .forEach(seat -> ask("add member " + seat.name() + " at " + seat.host()));
     }
 
-    public Refusal restore(Snapshot snapshot, List<Member> voters) {
+    public Refusal restore(Snapshot snapshot, List<Member> voters, List<String> warnings) {
         var seats = seats(voters);
         var list = seats.stream().map(seat -> seat.name() + "=" + seat.peer()).collect(Collectors.joining(","));
         var fresh = "$DATA/new." + Stamp.suffix(seen);
@@ -195,7 +195,8 @@ public final class ByHand {
                 + " configuration, and reload me (`systemctl reload quorate`)");
         return commands(
                 "All writes after the snapshot of " + Utc.day(snapshot.at()) + " (revision " + snapshot.revision()
-                        + ") will be lost. ",
+                        + ") will be lost."
+                        + (warnings.isEmpty() ? " " : "\n" + String.join("\n", warnings) + "\n"),
                 (voters.isEmpty() ? "I assume that the peer port is 2380. " : "")
                         + "If the tool does not know --bump-revision, leave out that and --mark-compacted, and restart"
                         + " all clients afterwards.");

@@ -54,6 +54,12 @@ final class ProvenRestoreTest {
                         drilled(Proof.Kind.READ, 4, 4),
                         drilled(Proof.Kind.RESTORED, 5, 5)))
                 .isEqualTo("5 h ago.");
+        var copiedHereToday = drilled(Proof.Kind.RESTORED, 3, 3);
+        assertThat(said(
+                        plan,
+                        copiedHereToday.with(Provenance.by(Provenance.Maker.OTHER_TOOL)
+                                .with(copiedHereToday.proof().orElseThrow()))))
+                .isEqualTo("3 h ago, of another tool's file, whose age I do not know.");
         assertThat(said(plan, drilled(Proof.Kind.RESTORED, 72, 3)))
                 .isEqualTo("3 h ago, of a snapshot that is 3 days old.");
         assertThat(said(plan, drilled(Proof.Kind.READ, 4, 4)))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Runbook;
@@ -31,6 +32,22 @@ final class ByHandTest {
                 said(new RestoreCluster(), "restore cluster from latest", lost));
         assertThat(text).doesNotContain("10.0.1.4");
         Golden.matches("by-hand", text);
+    }
+
+    @Test
+    void the_commands_for_a_restore_come_after_the_warnings_that_a_card_would_have() {
+        var emptied = SAVED.with(Provenance.by(Provenance.Maker.OTHER_TOOL));
+        var held = new Snapshot(Scene.AT.minusSeconds(600), "/var/lib/quorate/held.db", 20_480, "0b".repeat(32), 20)
+                .with(Provenance.OF_A_PLAN.heldBecause("the number of keys fell from 5000 to 0"));
+        var further = new Snapshot(Scene.AT.minusSeconds(900), "/var/lib/quorate/further.db", 20_480, "00", 9000);
+        var lost = Scene.of(3).silent(1).silent(2).silent(3).snapshot(emptied, held, further);
+
+        assertThat(said(new RestoreCluster(), "restore cluster from a.db", lost))
+                .containsSubsequence(
+                        "Another tool made this snapshot",
+                        "may lack data that `held.db` has",
+                        "`restore cluster from further.db` may lose less",
+                        "These steps do it by hand");
     }
 
     @Test

@@ -1,0 +1,35 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What somebody must know about a snapshot before it is restored, by a plan or by hand.
+record Doubts(Snapshot snapshot, ClusterState seen) {
+    List<String> remarks() {
+        var doubts = new ArrayList<String>();
+        snapshot.proof()
+                .filter(proof -> proof.kind() == Proof.Kind.DAMAGED)
+                .ifPresent(
+                        proof -> doubts.add("WARNING: A drill found this snapshot damaged: " + proof.detail() + "."));
+        if (snapshot.provenance().maker() == Provenance.Maker.OTHER_TOOL) {
+            doubts.add("WARNING: Another tool made this snapshot. I cannot tell whether it is of " + seen.name()
+                    + ". Its age is that of the file, so the data may be older.");
+        }
+        if (snapshot.provenance().maker() == Provenance.Maker.FETCH) {
+            doubts.add("I fetched this snapshot from " + snapshot.copy().orElse("the second place") + ".");
+        }
+        // One with a higher revision has a warning of its own.
+        seen.snapshots().stream()
+                .filter(one -> one.at().isBefore(snapshot.at()) && one.revision() <= snapshot.revision())
+                .flatMap(one -> one.provenance().held().stream()
+                        .map(why -> "WARNING: This snapshot may lack data that `" + one.fileName() + "` has ("
+                                + one.age(seen.at()) + " old). Between the two, " + why + "."))
+                .findFirst()
+                .ifPresent(doubts::add);
+        return doubts;
+    }
+}
