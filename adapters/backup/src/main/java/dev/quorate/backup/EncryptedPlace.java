@@ -1,5 +1,6 @@
 package dev.quorate.backup;
 
+import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.SecondPlace;
@@ -19,12 +20,14 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Keeps each snapshot as `NAME.age`, which `age --decrypt` opens. `NAME.properties` is written after it, and says
-/// its time, size, revision and checksum in plain text, so that a new bot can choose without fetching all.
+/// its time, size, revision, checksum and number of keys in plain text, so that a new bot can choose without fetching
+/// all.
 public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
     static final String ENDING = ".age";
 
@@ -60,15 +63,20 @@ public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
                 }
                 upload.commit();
             }
-            var note = "time=%s\nbytes=%s\nrevision=%s\nsha256=%s\n"
-                    .formatted(snapshot.at(), snapshot.bytes(), snapshot.revision(), snapshot.sha256())
-                    .getBytes(StandardCharsets.UTF_8);
+            var note = note(snapshot).getBytes(StandardCharsets.UTF_8);
             try (var upload = visit.write(snapshot.fileName() + NOTE)) {
                 upload.add(note, 0, note.length);
                 upload.commit();
             }
             return true;
         }
+    }
+
+    private static String note(Snapshot snapshot) {
+        var keys = snapshot.proof().map(Proof::keys).orElse(OptionalLong.empty());
+        return "time=%s\nbytes=%s\nrevision=%s\nsha256=%s\n"
+                        .formatted(snapshot.at(), snapshot.bytes(), snapshot.revision(), snapshot.sha256())
+                + (keys.isPresent() ? "keys=" + keys.getAsLong() + "\n" : "");
     }
 
     private void encrypt(InputStream plain, Shelf.Upload upload, Brake brake) throws IOException {
@@ -120,12 +128,17 @@ public record EncryptedPlace(Shelf shelf, AgeKeys keys) implements SecondPlace {
         try {
             var note = new Properties();
             note.load(new ByteArrayInputStream(text));
-            return Optional.of(new Snapshot(
+            var copy = new Snapshot(
                     Instant.parse(note.getProperty("time", "")),
                     name,
                     Long.parseLong(note.getProperty("bytes", "")),
                     note.getProperty("sha256", ""),
-                    Long.parseLong(note.getProperty("revision", ""))));
+                    Long.parseLong(note.getProperty("revision", "")));
+            return Optional.of(Optional.ofNullable(note.getProperty("keys"))
+                    .map(keys -> new Proof(
+                            Proof.Kind.READ, copy.at(), "its note says so", OptionalLong.of(Long.parseLong(keys))))
+                    .map(counted -> copy.with(copy.provenance().with(counted)))
+                    .orElse(copy));
         } catch (IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }

@@ -98,7 +98,8 @@ final class Prefixes {
     /// What follows such a part may be the name of a secret, or the secret itself.
     private static boolean isAboutSecrets(String part) {
         var lower = part.toLowerCase(Locale.ROOT);
-        return Stream.of("secret", "token", "passw", "credential", "session").anyMatch(lower::contains);
+        return Stream.of("secret", "token", "passw", "credential", "session", "apikey", "api-key", "api_key")
+                .anyMatch(lower::contains);
     }
 
     private static boolean isWord(String part) {

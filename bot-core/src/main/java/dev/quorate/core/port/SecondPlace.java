@@ -15,6 +15,7 @@ public interface SecondPlace {
     boolean put(Snapshot snapshot, Brake brake) throws IOException;
 
     /// Returns what the place says of its complete copies, the newest first. Each path is a bare file name.
+    /// A proof only tells the number of keys.
     List<Snapshot> list(Brake brake) throws IOException;
 
     /// Whether the bot has the key that decrypts.

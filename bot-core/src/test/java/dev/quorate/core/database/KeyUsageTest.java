@@ -91,6 +91,7 @@ final class KeyUsageTest {
         "/service/leader, /service/",
         "cache:users:17, cache:users:",
         "/tokens/hunter/owner, /tokens/",
+        "/apikeys/sk-live-abcdefgh/owner, /apikeys/",
         "/app/Zx81Kq77PwLm/owner, /app/*/",
         "/app/<@everyone>/owner, /app/*/",
         "hunter2, (keys without a prefix)"

@@ -227,6 +227,30 @@ final class ScheduledSnapshotsTest extends KeeperStories {
     }
 
     @Test
+    void a_new_bot_also_fetches_the_last_one_before_all_keys_were_deleted() throws Exception {
+        for (var key = 0; key < 19; key++) {
+            etcd.ctl("put", "/app/" + key, "1");
+        }
+        round.run();
+        var before = newest().fileName();
+        etcd.ctl("del", "--prefix", "/app/");
+        periods(3);
+        var latest = newest().fileName();
+
+        restart("new-store");
+        assertThat(obtain("latest")).isEqualTo(new SnapshotSupply.Ready(List.of()));
+
+        assertThat(folder.snapshots()).extracting(Snapshot::fileName).containsExactly(latest, before);
+        assertThat(folder.snapshots().getLast().provenance().held()).contains("the number of keys fell from 20 to 1");
+
+        folder.delete(folder.snapshots().getLast());
+        var _ = obtain("latest");
+        assertThat(folder.snapshots())
+                .as("what a person has deleted stays away")
+                .hasSize(1);
+    }
+
+    @Test
     void steps_by_hand_also_say_that_the_second_place_was_not_seen() throws Exception {
         round.run();
         Files.move(home.resolve("second"), home.resolve("away"));
