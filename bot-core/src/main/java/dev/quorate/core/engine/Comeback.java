@@ -6,7 +6,9 @@ import dev.quorate.core.port.Clock;
 import dev.quorate.core.run.Absence;
 import dev.quorate.core.run.Progress;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// How long a run waits for a host, a member or the quorum to come back before it asks a person. The time does not end
@@ -21,6 +23,8 @@ final class Comeback {
     private final Clock clock;
     private final Consumer<String> tell;
     private Optional<Polling> wait = Optional.empty();
+    /// Whom this wait was said to be for. Once the quorum is back, a member may turn out to be missing.
+    private final Set<String> named = new HashSet<>();
 
     Comeback(Clock clock, Consumer<String> tell) {
         this.clock = clock;
@@ -33,10 +37,14 @@ final class Comeback {
             return false;
         }
         var absent = Absence.in(run, seen);
+        var isNews = named.addAll(absent);
         if (wait.isEmpty() && !absent.isEmpty()) {
+            named.retainAll(absent);
             var time = run.begun() + run.verified() == 0 ? BEFORE_THE_FIRST_STEP : RETURN;
             wait = Optional.of(new Polling(clock, time));
             tell.accept("waiting up to " + time.toSeconds() + " s for " + String.join(", ", absent) + " to come back");
+        } else if (isNews && wait.filter(Polling::more).isPresent()) {
+            tell.accept("waiting for " + String.join(", ", absent) + " to come back");
         }
         return wait.filter(Polling::more).isPresent();
     }

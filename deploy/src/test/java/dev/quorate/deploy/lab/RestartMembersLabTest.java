@@ -88,14 +88,14 @@ final class RestartMembersLabTest {
 
         try (var bot = LabBot.ofTheLab();
                 var counter = Counter.at(etcd, List.of(1, 2, 3))) {
-            // A slow start keeps the first member away for long enough.
+            // A slow stop leaves the time to kill the leader before the run goes on.
             Lab.on(
                     first,
-                    "sudo mkdir -p " + DROP_INS + " && printf '[Service]\\nExecStartPre=/bin/sleep 8\\n' | sudo tee "
+                    "sudo mkdir -p " + DROP_INS + " && printf '[Service]\\nExecStopPost=/bin/sleep 8\\n' | sudo tee "
                             + DROP_INS + "/slow.conf && sudo systemctl daemon-reload");
             var plan = asked(bot);
             try (var run = bot.saying("bob", "approve " + plan, "--timeout", "600")) {
-                Await.holds("a stop of the first", SOON, () -> !etcd.isHealthy(first));
+                Lab.on(first, "until [ $(systemctl show --value -p MainPID etcd) = 0 ]; do sleep 0.1; done");
                 Lab.hurt(leader, "kill");
 
                 Await.holds("the quorum", SOON, () -> etcd.isHealthy(first) && etcd.isHealthy(second));
@@ -127,8 +127,10 @@ final class RestartMembersLabTest {
                 var counter = Counter.at(etcd, List.of(1, 2, 3))) {
             var plan = asked(bot);
             try (var run = bot.saying("bob", "approve " + plan, "--timeout", "600")) {
-                Await.holds("a stop of the first", SOON, () -> !etcd.isHealthy(first));
-                Await.holds("its return", SOON, () -> etcd.isHealthy(first));
+                Await.holds(
+                        "a new start of the first",
+                        SOON,
+                        () -> !List.of("", before.getFirst()).contains(start(first)));
                 Lab.hurt(first, "kill");
 
                 // The kill hits the proof of the start, or the wait after it.

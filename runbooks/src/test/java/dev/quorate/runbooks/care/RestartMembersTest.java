@@ -140,6 +140,7 @@ class RestartMembersTest {
         assertThat(runs(ask, RunState.NEEDS_PERSON)).contains("10.0.1." + dying);
 
         assertThat(kinds()).isEqualTo(ONE);
+        assertThat(bot.record().toString()).contains("for 10.0.1." + dying + " to come back");
         assertThat(bot.answer("alice", "health")).contains("2 of 3 members are up");
     }
 
