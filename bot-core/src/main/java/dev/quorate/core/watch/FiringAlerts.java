@@ -8,20 +8,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The alerts that fire for one cluster. They are in the store before their sender gets its answer.
 final class FiringAlerts {
 
+    private static final Logger LOG = LoggerFactory.getLogger(FiringAlerts.class);
     private static final int MOST = 50;
     private static final int LONGEST_TEXT = 200;
     /// Alertmanager repeats an alert every 4 hours, and kube-prometheus every 12. It may never send the end.
     private static final Duration FORGOTTEN = Duration.ofHours(13);
 
+    private final ClusterName cluster;
     private final String page;
     private final Surroundings around;
     private Optional<List<Firing>> kept = Optional.empty();
+    private boolean hasDropped;
 
     FiringAlerts(ClusterName cluster, Surroundings around) {
+        this.cluster = cluster;
         page = "alerts/" + cluster;
         this.around = around;
     }
@@ -52,8 +58,12 @@ final class FiringAlerts {
                                 alert.startsAt(),
                                 around.clock().now(),
                                 same.filter(Firing::confirmed).isPresent()));
+            } else if (!hasDropped) {
+                hasDropped = true;
+                LOG.warn("{} has {} alerts, so I drop {} and further ones", cluster, MOST, cut(alert.name()));
             }
         }
+        hasDropped &= all.size() >= MOST;
         store(List.copyOf(all.values()));
         return anyNew;
     }
