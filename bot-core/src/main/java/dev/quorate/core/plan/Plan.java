@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
@@ -125,11 +126,18 @@ public record Plan(
     public boolean bringsBack(int number) {
         return IntStream.of(number - 1, number - 2)
                 .filter(stop -> stop >= 1 && stop + 2 <= steps.size())
-                .anyMatch(stop -> step(stop).action() instanceof Action.StopMember(var stopped, _, _)
-                        && step(stop + 1).action() instanceof Action.UnmaskAndReload(var unmasked, _)
-                        && step(stop + 2).action() instanceof Action.Start(var started, _, _)
-                        && stopped.equals(unmasked)
-                        && stopped.equals(started));
+                .anyMatch(stop -> isRestart(
+                        step(stop).effects(),
+                        step(stop + 1).action(),
+                        step(stop + 2).effects()));
+    }
+
+    /// Any other action in between could have changed the member's data.
+    private static boolean isRestart(Effects stop, Action between, Effects start) {
+        return stop.quorum() instanceof Change.Stop
+                && start.quorum() instanceof Change.Start
+                && stop.host().equals(start.host())
+                && stop.host().equals(between.as(Action.UnmaskAndReload.class).map(Action.UnmaskAndReload::host));
     }
 
     /// Whether this is the last step and compares the members' data. All changes come before such a step.
