@@ -14,19 +14,35 @@ import java.util.Optional;
 
 /// A real etcd of one member on loopback, and etcdctl for it.
 public final class OneEtcd implements AutoCloseable {
+    private static final int TRIES = 5;
     private static final Duration WITHIN = Duration.ofSeconds(60);
 
     private final Path home;
-    private final int port = freePort();
-    private final int peerPort = freePort();
     private final List<String> flags;
+    private int port;
+    private int peerPort;
     private Process process;
     private int starts;
 
     public OneEtcd(Path home, String... flags) throws IOException {
         this.home = Files.createDirectories(home);
         this.flags = List.of(flags);
-        process = start();
+        process = startOnFreePorts();
+    }
+
+    /// Any connection on this machine may take a free port before etcd listens on it.
+    private Process startOnFreePorts() throws IOException {
+        while (true) {
+            port = freePort();
+            peerPort = freePort();
+            try {
+                return start();
+            } catch (IOException e) {
+                if (starts >= TRIES || !String.valueOf(e.getMessage()).contains("address already in use")) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /// The folders of the programs that the tests use.

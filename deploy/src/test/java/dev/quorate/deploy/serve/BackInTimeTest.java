@@ -194,7 +194,8 @@ final class BackInTimeTest {
 
     @Test
     void the_files_of_the_database_put_back_are_noticed() throws Exception {
-        var plan = putBack("mkdir copy && cp -a state/quorate.db* copy", "cp -a copy/* state");
+        // SQLite would replay a newer write-ahead log that stayed, and nothing would be back in time.
+        var plan = putBack("mkdir copy && cp -a state/quorate.db* copy", "rm state/quorate.db* && cp -a copy/* state");
         assertThat(quorate("record", "verify", folder.resolve("copy/quorate.db").toString())
                         .text())
                 .contains("may lack the newest runs");
