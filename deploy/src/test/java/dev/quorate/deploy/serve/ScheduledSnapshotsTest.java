@@ -190,16 +190,21 @@ final class ScheduledSnapshotsTest extends KeeperStories {
         assertThat(headlines()).singleElement().asString().endsWith("the write of revision 2 was gone.");
     }
 
-    @Test
-    void without_programs_the_last_one_before_all_keys_were_deleted_stays_too() throws Exception {
+    /// Returns the name of the last snapshot that has the keys. Three follow it.
+    private String losesNearlyAllKeys() throws Exception {
         for (var key = 0; key < 19; key++) {
             etcd.ctl("put", "/app/" + key, "1");
         }
         round.run();
         var before = newest().fileName();
-
         etcd.ctl("del", "--prefix", "/app/");
         periods(3);
+        return before;
+    }
+
+    @Test
+    void without_programs_the_last_one_before_all_keys_were_deleted_stays_too() throws Exception {
+        var before = losesNearlyAllKeys();
 
         assertThat(folder.snapshots()).extracting(Snapshot::fileName).contains(before);
         assertThat(headlines()).singleElement().asString().endsWith("the number of keys fell from 20 to 1.");
@@ -228,13 +233,7 @@ final class ScheduledSnapshotsTest extends KeeperStories {
 
     @Test
     void a_new_bot_also_fetches_the_last_one_before_all_keys_were_deleted() throws Exception {
-        for (var key = 0; key < 19; key++) {
-            etcd.ctl("put", "/app/" + key, "1");
-        }
-        round.run();
-        var before = newest().fileName();
-        etcd.ctl("del", "--prefix", "/app/");
-        periods(3);
+        var before = losesNearlyAllKeys();
         var latest = newest().fileName();
 
         restart("new-store");

@@ -2,12 +2,9 @@ package dev.quorate.deploy.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.chat.slack.fake.Waiting;
-import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Outbox;
-import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
 import dev.quorate.deploy.config.Store;
 import dev.quorate.deploy.postgres.PostgresServer;
@@ -34,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// these plans.
 @Tag("slow")
 final class ReleasedStoreTest {
-    private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration NO_BEAT_IN = Duration.ofMinutes(5);
 
     @TempDir
@@ -88,23 +84,20 @@ final class ReleasedStoreTest {
                 .extracting(Outbox.OutboxEntry::outgoing)
                 .noneMatch(entry -> entry.notice() instanceof Notice.Broken);
         try (var engine = ReleasedStore.served(folder, journal)) {
-            awaits(journal, "prod-eu", RunState.DONE);
+            ReleasedStore.isDone(journal, "prod-eu");
             for (var cluster : List.of("prod-us", "prod-ap")) {
-                assertThat(newest(journal, cluster).state()).isEqualTo(RunState.WAITING);
-                assertThat(newest(journal, cluster).votes())
+                assertThat(ReleasedStore.newest(journal, cluster).state()).isEqualTo(RunState.WAITING);
+                assertThat(ReleasedStore.newest(journal, cluster).votes())
                         .as("approvals from before the start")
                         .isEmpty();
             }
-            ReleasedStore.approve(engine, newest(journal, "prod-us"));
-            awaits(journal, "prod-us", RunState.DONE);
+            ReleasedStore.approve(engine, ReleasedStore.newest(journal, "prod-us"));
+            ReleasedStore.isDone(journal, "prod-us");
         }
-        assertThat(newest(journal, "prod-us").votes()).extracting("person").containsExactlyInAnyOrder("bob", "carol");
+        assertThat(ReleasedStore.newest(journal, "prod-us").votes())
+                .extracting("person")
+                .containsExactlyInAnyOrder("bob", "carol");
         assertThat(new OpenStore(journal, folder, Optional.empty()).mismatch()).isEmpty();
-    }
-
-    private static void awaits(SqlJournal journal, String cluster, RunState end) {
-        Waiting.until(
-                "the run on " + cluster, LONG, () -> newest(journal, cluster).state() == end);
     }
 
     /// A clock whose `pause` never returns; the lease is longer than this test.
@@ -118,10 +111,5 @@ final class ReleasedStoreTest {
         public void pause(Duration time) throws InterruptedException {
             new CountDownLatch(1).await();
         }
-    }
-
-    private static Progress newest(SqlJournal journal, String cluster) {
-        return Progress.of(
-                journal.entries(journal.runs(new ClusterName(cluster)).getFirst()));
     }
 }
