@@ -18,9 +18,8 @@ import org.slf4j.LoggerFactory;
 record Fetching(Backups backups, SecondPlace place) {
     private static final Logger LOG = LoggerFactory.getLogger(Fetching.class);
 
-    /// Returns the newest and the furthest of these copies, as far as they are ahead of all that the bot has. The
-    /// newest
-    /// may be of a cluster that has lost its data, so the last one before a loss comes with it.
+    /// Returns the newest and the furthest of these copies, as far as they are ahead of all that the bot has.
+    /// The newest may be of a cluster that has lost its data, so the last one before a loss comes with it.
     List<Snapshot> ahead(List<Snapshot> copies) {
         var own = backups.folder().snapshots().stream()
                 .filter(one -> !one.is(Proof.Kind.DAMAGED))
