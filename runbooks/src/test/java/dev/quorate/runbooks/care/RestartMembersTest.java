@@ -3,6 +3,7 @@ package dev.quorate.runbooks.care;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.plan.Action;
@@ -80,6 +81,13 @@ class RestartMembersTest {
                         host -> bot.cluster.install(host, Version.parse(version).orElseThrow()));
     }
 
+    /// Only trials see this.
+    private void blocks(String from, String to) {
+        bot.interceptor.answers.put(
+                new Probe.Connection(new Address(from), new Url("http", to, 2380)),
+                new Probe.Result.Unmet("it timed out"));
+    }
+
     private Plan plan(String ask) throws InterruptedException {
         return ((Notice.PlanPreviewed) bot.reply("alice", "preview " + ask))
                 .card()
@@ -154,6 +162,21 @@ class RestartMembersTest {
 
         assertThat(kinds()).endsWith(ALL);
         assertThat(bot.answer("alice", "health")).contains("2 of 3 members are up");
+    }
+
+    @Test
+    void no_trial_keeps_the_last_member_of_an_upgrade_stopped() throws InterruptedException {
+        install("3.6.17", 1, 2, 3);
+        bot.interceptor.before(
+                "MoveLeader",
+                () -> bot.interceptor.before("UnmaskAndReload", () -> {
+                    blocks("10.0.1.2", "10.0.1.3");
+                    blocks("10.0.1.3", "10.0.1.2");
+                }));
+
+        runs("restart members", RunState.DONE);
+
+        assertThat(kinds()).endsWith(ALL);
     }
 
     @Test
