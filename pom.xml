@@ -91,6 +91,12 @@
       </dependency>
       <dependency>
         <groupId>dev.quorate</groupId>
+        <artifactId>runbooks</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.quorate</groupId>
         <artifactId>contract</artifactId>
         <version>${project.version}</version>
       </dependency>

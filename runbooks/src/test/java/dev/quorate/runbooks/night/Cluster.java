@@ -1,0 +1,35 @@
+package dev.quorate.runbooks.night;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// What a stage builds: healthy voters on 10.0.1.1 and up, and one spare host after them.
+///
+/// - `usesDiscovery`: the members met through a discovery service; otherwise their settings list each other
+/// - `hasTls`, `hasPassword`: a stage without a network ignores them
+public record Cluster(int members, String version, boolean usesDiscovery, boolean hasTls, boolean hasPassword) {
+    static final List<String> VERSIONS = List.of("3.4.23", "3.5.36", "3.6.17", "3.7.4");
+
+    public static String address(int host) {
+        return "10.0.1." + host;
+    }
+
+    public int spare() {
+        return members + 1;
+    }
+
+    public List<Integer> memberHosts() {
+        return IntStream.rangeClosed(1, members).boxed().toList();
+    }
+
+    /// A release of the next minor version.
+    public String newerVersion() {
+        return VERSIONS.get(VERSIONS.indexOf(version) + 1);
+    }
+
+    @Override
+    public String toString() {
+        return members + " members of etcd " + version + (usesDiscovery ? ", discovery" : ", static list")
+                + (hasTls ? ", TLS" : "") + (hasPassword ? ", password" : "");
+    }
+}

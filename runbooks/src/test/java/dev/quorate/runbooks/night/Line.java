@@ -1,0 +1,24 @@
+package dev.quorate.runbooks.night;
+
+import java.util.List;
+
+/// One line of `quorate chat --json`, reduced to what the operator reads. A field that is null or absent there is
+/// empty or 0 here.
+///
+/// - `steps`: how many a plan has
+/// - `remarks`: those of a plan
+/// - `cures`: the `lines` of all cures of the kind `command`, in the order of the findings
+public record Line(
+        String kind,
+        String plan,
+        int step,
+        String state,
+        String text,
+        int steps,
+        List<String> remarks,
+        List<String> cures) {
+    public Line {
+        remarks = List.copyOf(remarks);
+        cures = List.copyOf(cures);
+    }
+}

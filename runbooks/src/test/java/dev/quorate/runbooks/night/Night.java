@@ -1,0 +1,128 @@
+package dev.quorate.runbooks.night;
+
+import dev.quorate.runbooks.night.Fault.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/// All that a seed decides, except the timing.
+///
+/// - `past`: what was done on an earlier day, without faults
+/// - `stop`: whether the operator stops the run
+/// - `afterHalt`: what the operator says if the run needs a person: `retry` or `abort`
+/// - `mendsEarly`: power and network return before the operator follows the bot's advice, and not only afterwards
+public record Night(
+        long seed,
+        Cluster cluster,
+        Optional<Task> past,
+        Task task,
+        List<TimedFault> faults,
+        Optional<Stop> stop,
+        String afterHalt,
+        boolean mendsEarly) {
+
+    /// An operation, and the host that it is about if it needs one.
+    public record Task(Operation operation, int host) {}
+
+    /// `stop` is said when this percentage of the steps has begun, and `then` later: `resume` or `abort`.
+    public record Stop(int percent, String then) {}
+
+    public enum Moment {
+        BEFORE,
+        DURING,
+        /// While the run is stopped or needs a person.
+        HALTED,
+        AFTER
+    }
+
+    /// `percent` is that of the steps, for a fault during the run. A fault whose moment never comes strikes after it.
+    public record TimedFault(Moment moment, int percent, Fault fault) {
+        @Override
+        public String toString() {
+            return moment.name().toLowerCase(Locale.ROOT) + (moment == Moment.DURING ? " at " + percent + "%" : "")
+                    + ": " + fault;
+        }
+    }
+
+    private static final List<Operation> PASTS = List.of(Operation.REPLACE, Operation.RECOVER, Operation.RESTORE);
+
+    /// A kind that is listed twice is twice as likely.
+    private static final List<Kind> KINDS = List.of(
+            Kind.KILL,
+            Kind.KILL,
+            Kind.KILL,
+            Kind.WIPE,
+            Kind.WIPE,
+            Kind.WIPE,
+            Kind.POWER_OFF,
+            Kind.POWER_OFF,
+            Kind.REBOOT,
+            Kind.REBOOT,
+            Kind.STALE_DISK,
+            Kind.LOSE_DISK,
+            Kind.PARTITION,
+            Kind.LOW_QUOTA,
+            Kind.NEWER_ETCD,
+            Kind.BOT_RESTART,
+            Kind.BOT_DISK_FULL);
+
+    public Night {
+        faults = List.copyOf(faults);
+    }
+
+    public static Night draw(long seed) {
+        var random = new SplittableRandom(seed);
+        var cluster = new Cluster(
+                random.nextInt(4) == 0 ? 5 : 3,
+                pick(random, Cluster.VERSIONS.subList(0, Cluster.VERSIONS.size() - 1)),
+                random.nextInt(5) == 0,
+                random.nextInt(5) < 2,
+                random.nextInt(5) < 2);
+        var past = Optional.of(drawTask(random, PASTS, cluster)).filter(_ -> random.nextInt(4) == 0);
+        var task = drawTask(random, List.of(Operation.values()), cluster);
+        var stop = Optional.of(new Stop(random.nextInt(100), pick(random, List.of("resume", "abort"))))
+                .filter(_ -> random.nextInt(5) < 2);
+        var faults = new ArrayList<TimedFault>();
+        for (var left = random.nextInt(2, 4); left > 0; left--) {
+            var moment = stop.isPresent() && random.nextBoolean()
+                    ? Moment.HALTED
+                    : pick(random, List.of(Moment.BEFORE, Moment.DURING, Moment.DURING, Moment.AFTER));
+            var hosts = task.operation() == Operation.ADD || task.operation() == Operation.MOVE
+                    ? cluster.spare()
+                    : cluster.members();
+            faults.add(new TimedFault(
+                    moment, random.nextInt(100), pick(random, KINDS).on(1 + random.nextInt(hosts))));
+        }
+        faults.sort(Comparator.comparing(TimedFault::moment).thenComparing(TimedFault::percent));
+        return new Night(
+                seed, cluster, past, task, faults, stop, pick(random, List.of("retry", "abort")), random.nextBoolean());
+    }
+
+    private static Task drawTask(RandomGenerator random, List<Operation> operations, Cluster cluster) {
+        return new Task(pick(random, operations), pick(random, cluster.memberHosts()));
+    }
+
+    private static <T> T pick(RandomGenerator random, List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    @Override
+    public String toString() {
+        var lines = new ArrayList<String>();
+        lines.add("night " + seed + ": " + cluster);
+        past.ifPresent(earlier -> lines.add("earlier: " + describe(earlier)));
+        lines.add("tonight: " + describe(task));
+        faults.forEach(fault -> lines.add(fault.toString()));
+        stop.ifPresent(order -> lines.add("stop at " + order.percent() + "%, then " + order.then()));
+        lines.add("after a halt: " + afterHalt + "; power and network return " + (mendsEarly ? "early" : "late"));
+        return String.join("\n  ", lines);
+    }
+
+    private String describe(Task one) {
+        return one.operation() + ", `" + one.operation().words(cluster, one.host()) + "`";
+    }
+}

@@ -1,0 +1,34 @@
+package dev.quorate.runbooks.night;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/// Where a night is played: a healthy `Cluster`, a bot that knows all its hosts, and a client that writes numbered keys
+/// all the time and compacts now and then. alice, bob and carol may ask and approve.
+public interface Stage extends AutoCloseable {
+    /// The cluster's name in the bot's configuration.
+    String clusterName();
+
+    /// Types into the room, and does not wait for an answer.
+    void say(String person, String words);
+
+    /// Returns the room's next line, or nothing if none comes in time. Each line is returned once, also across a
+    /// restart of the bot.
+    Optional<Line> hear(Duration patience);
+
+    /// Copies each member's data, for a later `STALE_DISK`. The cluster is as healthy afterwards as before.
+    void copyDisks();
+
+    /// Returns when the fault has had its effect, such as the election after a start. Returns false, and changes
+    /// nothing, if it cannot happen now: a host without power cannot be wiped.
+    boolean inject(Fault fault);
+
+    /// Ends a fault that needs hands, and returns when that has had its effect. It starts no unit, except by a boot.
+    void mend(Fault fault);
+
+    /// Changes nothing, and may be called while a run is under way.
+    Truth inspect();
+
+    @Override
+    void close();
+}
