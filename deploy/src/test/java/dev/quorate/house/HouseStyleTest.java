@@ -8,11 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
-import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.HostPort;
-import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -89,24 +85,6 @@ final class HouseStyleTest {
                                 && !file.toString().contains("/rehearsal/"))
                         .filter(file -> Tree.text(file).contains("instanceof Action.")))
                 .isEmpty();
-    }
-
-    /// A default method that is not passed on compiles, and then answers for the real port.
-    @Test
-    void whatever_wraps_a_port_passes_on_all_of_its_methods() {
-        for (var port : List.of(EtcdPort.class, HostPort.class)) {
-            var wrappers = CompiledClasses.everyone().stream()
-                    .filter(type -> type.isAssignableTo(port)
-                            && type.getFields().stream()
-                                    .anyMatch(field -> field.getRawType().isEquivalentTo(port)))
-                    .toList();
-            assertThat(wrappers).isNotEmpty();
-            wrappers.forEach(wrapper -> assertThat(wrapper.getMethods().stream().map(JavaCodeUnit::getName))
-                    .as(wrapper.getSimpleName())
-                    .containsAll(Arrays.stream(port.getMethods())
-                            .map(Method::getName)
-                            .toList()));
-        }
     }
 
     @Test

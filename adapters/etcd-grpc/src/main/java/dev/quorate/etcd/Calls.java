@@ -3,8 +3,8 @@ package dev.quorate.etcd;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.SnapshotReader;
 import io.etcd.jetcd.api.AlarmMember;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -36,11 +36,11 @@ final class Calls {
     }
 
     Outcome make(EtcdCall call, Url via, Duration within) {
-        return make(call, via, within, EtcdPort.Transfer.TO_THE_END);
+        return make(call, via, within, SnapshotReader.Transfer.TO_THE_END);
     }
 
     /// `transfer` is notified of how much of a snapshot has arrived.
-    Outcome make(EtcdCall call, Url via, Duration within, EtcdPort.Transfer transfer) {
+    Outcome make(EtcdCall call, Url via, Duration within, SnapshotReader.Transfer transfer) {
         try (var session = Session.open(dialer, logins, via, within)) {
             return made(call, session, via, within, transfer);
         } catch (StatusRuntimeException | Trust.Unusable e) {
@@ -48,7 +48,7 @@ final class Calls {
         }
     }
 
-    private Outcome made(EtcdCall call, Session session, Url via, Duration within, EtcdPort.Transfer transfer) {
+    private Outcome made(EtcdCall call, Session session, Url via, Duration within, SnapshotReader.Transfer transfer) {
         try {
             return switch (call) {
                 case EtcdCall.MoveLeader(var to) -> moveLeader(to, session);

@@ -2,7 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.EtcdReader;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.HashRequest;
@@ -47,7 +47,7 @@ final class HashCall {
                     .withDeadline(deadline);
             var status = etcd.status(StatusRequest.getDefaultInstance());
             var newest = status.getHeader().getRevision();
-            if (status.getDbSize() > EtcdPort.LARGE_BYTES && newest >= revision && !isWarm(endpoint)) {
+            if (status.getDbSize() > EtcdReader.LARGE_BYTES && newest >= revision && !isWarm(endpoint)) {
                 // This older call touches every page, and holds no lock that a write or a compaction needs. Its result
                 // belongs to no revision.
                 etcd.hash(HashRequest.getDefaultInstance());

@@ -5,7 +5,10 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
@@ -15,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// One cluster's etcd, over the v2 API, whatever version its members say they run. Every look and call has a
 /// connection of its own.
@@ -96,6 +100,38 @@ final class HttpEtcd implements EtcdPort, AutoCloseable {
                 HttpReplies.foreign(via, "no alarms");
             case EtcdCall.Save _ -> HttpReplies.foreign(via, "no snapshots");
         };
+    }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return look(endpoint, deadline);
+    }
+
+    @Override
+    public StoredMembers members(Url endpoint, Duration deadline) {
+        return new StoredMembers.Unread("nobody can read its database from here");
+    }
+
+    @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return new Probe.Result.Untried("this API has no way to ask");
+    }
+
+    /// Metrics and certificates do not depend on the API, so [EtcdByGeneration] never asks here.
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return Vitals.NONE;
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return call(call, via, still);
+    }
+
+    /// No snapshot is one of its own.
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return false;
     }
 
     /// The v2 API makes no snapshots; the backups of etcd 2 stay on their hosts.

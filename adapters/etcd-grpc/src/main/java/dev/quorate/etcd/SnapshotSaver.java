@@ -3,10 +3,10 @@ package dev.quorate.etcd;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.Outcome.NotNow;
 import dev.quorate.core.port.Outcome.Refused;
+import dev.quorate.core.port.SnapshotReader;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Response;
 import io.etcd.jetcd.options.GetOption;
@@ -37,7 +37,7 @@ final class SnapshotSaver {
     }
 
     /// Saves a snapshot. `still` is the longest time without new data; `transfer` is notified of the progress.
-    Outcome save(String fileName, Session session, Url via, Duration still, EtcdPort.Transfer transfer)
+    Outcome save(String fileName, Session session, Url via, Duration still, SnapshotReader.Transfer transfer)
             throws InterruptedException {
         if (!SnapshotDirectory.isName(fileName)) {
             return new Refused("\"" + fileName
@@ -64,7 +64,12 @@ final class SnapshotSaver {
     }
 
     private Outcome streamed(
-            PartialSnapshot part, String fileName, Session session, Url via, Duration still, EtcdPort.Transfer transfer)
+            PartialSnapshot part,
+            String fileName,
+            Session session,
+            Url via,
+            Duration still,
+            SnapshotReader.Transfer transfer)
             throws IOException, InterruptedException {
         try (var stream = new SnapshotStream(dialer.builder(via, still))) {
             var at = clock.now();
@@ -101,7 +106,8 @@ final class SnapshotSaver {
     }
 
     /// Waits for the snapshot. Closing the stream ends the call; a last piece then finds the part closed.
-    private End arrived(CompletableFuture<?> whole, PartialSnapshot part, Duration still, EtcdPort.Transfer transfer)
+    private End arrived(
+            CompletableFuture<?> whole, PartialSnapshot part, Duration still, SnapshotReader.Transfer transfer)
             throws ExecutionException, InterruptedException {
         var seen = 0L;
         var moved = clock.elapsed();

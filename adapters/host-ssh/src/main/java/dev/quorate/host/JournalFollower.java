@@ -2,7 +2,7 @@ package dev.quorate.host;
 
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.HostPort.Following;
+import dev.quorate.core.port.HostReader.Following;
 import dev.quorate.core.redaction.Redaction;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,7 +68,7 @@ final class JournalFollower implements Following {
             Consumer<String> sink) {
         if (!ScriptArguments.isUnit(unit)) {
             LOG.warn("no journal is followed: the unit has a name that no command may name");
-            return () -> {};
+            return Following.NONE;
         }
         var following = new JournalFollower(link, unit, container, clock, new JournalLines(redaction, sink));
         following.thread.start();

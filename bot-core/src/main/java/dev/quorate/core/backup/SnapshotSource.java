@@ -6,8 +6,8 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.SnapshotReader;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -15,16 +15,16 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// All that the schedule can do with a cluster: read it. The port behind it is never handed out.
+/// All that the schedule can do with a cluster: read it.
 public final class SnapshotSource {
     private static final Duration LOOK = Duration.ofSeconds(5);
     private static final Duration HASH = Duration.ofMinutes(2);
     private static final Duration STILL = Duration.ofMinutes(1);
 
-    private final EtcdPort etcd;
+    private final SnapshotReader etcd;
     private final List<Url> endpoints;
 
-    public SnapshotSource(EtcdPort etcd, List<Url> endpoints) {
+    public SnapshotSource(SnapshotReader etcd, List<Url> endpoints) {
         this.etcd = etcd;
         this.endpoints = List.copyOf(endpoints);
     }
@@ -57,7 +57,7 @@ public final class SnapshotSource {
         return etcd.has(change, endpoint, LOOK) == Shared.NO;
     }
 
-    Outcome save(String fileName, Url endpoint, EtcdPort.Transfer transfer) {
+    Outcome save(String fileName, Url endpoint, SnapshotReader.Transfer transfer) {
         return etcd.save(new EtcdCall.Save(fileName), endpoint, STILL, transfer);
     }
 }

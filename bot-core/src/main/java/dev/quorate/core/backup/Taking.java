@@ -5,8 +5,8 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Brake;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.SnapshotReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -96,7 +96,7 @@ final class Taking {
     }
 
     /// A defragmentation that somebody else starts waits for our stream, and its member answers nobody meanwhile.
-    private final class Watch implements EtcdPort.Transfer {
+    private final class Watch implements SnapshotReader.Transfer {
         private final Url endpoint;
         private final Brake brake;
         private Duration looked = clock.elapsed();

@@ -9,9 +9,9 @@ import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Effects;
 import dev.quorate.core.port.EtcdCall;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.HostPort.Acted;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.SnapshotReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class ActionExecutor {
             ClusterState seen,
             List<HostFocus> focus,
             Duration deadline,
-            EtcdPort.Transfer saving) {
+            SnapshotReader.Transfer saving) {
         var notes = new ArrayList<String>();
         Optional<HostView> view = Optional.empty();
         for (var action : actions) {
@@ -47,7 +47,11 @@ final class ActionExecutor {
     }
 
     private Acted on(
-            Action action, ClusterState seen, List<HostFocus> focus, Duration deadline, EtcdPort.Transfer saving) {
+            Action action,
+            ClusterState seen,
+            List<HostFocus> focus,
+            Duration deadline,
+            SnapshotReader.Transfer saving) {
         return switch (action) {
             case Action.Look _ -> Acted.blindly(new Outcome.Done(List.of()));
             case Action.OnHost onHost ->
@@ -69,7 +73,7 @@ final class ActionExecutor {
             ClusterState seen,
             ClusterHealth.Clear health,
             Duration deadline,
-            EtcdPort.Transfer saving) {
+            SnapshotReader.Transfer saving) {
         return Calls.of(action, seen, health)
                 .map(found -> found.call() instanceof EtcdCall.Save save
                         ? cluster.etcd().save(save, found.via(), deadline, saving)

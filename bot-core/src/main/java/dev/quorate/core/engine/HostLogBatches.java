@@ -1,7 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.Spool;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ final class HostLogBatches implements AutoCloseable {
 
     private final List<String> lines = new ArrayList<>();
     private final Supplier<Spool.Writing> spool;
-    private final HostPort.Following following;
+    private final HostReader.Following following;
     private Optional<Overflow> overflow = Optional.empty();
     private int linesLeft = MOST_LINES;
     private int charactersLeft = MOST_CHARACTERS;
@@ -38,7 +38,7 @@ final class HostLogBatches implements AutoCloseable {
     private boolean closed;
 
     /// `spool` creates a spool file when one is needed.
-    HostLogBatches(HostPort hosts, Address host, String unit, Supplier<Spool.Writing> spool) {
+    HostLogBatches(HostReader hosts, Address host, String unit, Supplier<Spool.Writing> spool) {
         this.spool = spool;
         following = hosts.follow(host, unit, this::handle);
     }

@@ -2,7 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.RunEvent;
@@ -12,14 +12,14 @@ import java.util.Optional;
 /// Records the journal of the host on which a step starts a unit, from before the action until it is verified.
 final class HostLogRecorder implements AutoCloseable {
     private final RunId run;
-    private final HostPort hosts;
+    private final HostReader hosts;
     private final Ledger ledger;
     private final Spool spool;
     private Optional<HostLogBatches> listening = Optional.empty();
     private Optional<Address> followed = Optional.empty();
     private PublishErrors errors = new PublishErrors();
 
-    HostLogRecorder(RunId run, HostPort hosts, Ledger ledger, Spool spool) {
+    HostLogRecorder(RunId run, HostReader hosts, Ledger ledger, Spool spool) {
         this.run = run;
         this.hosts = hosts;
         this.ledger = ledger;

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.observe.Writes;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -35,6 +36,7 @@ final class Looks {
     private final Plan plan;
     private final Observer observer;
     private final DetailedLook closer;
+    private final Writes writes;
     private final Clock clock;
     /// The host of the step under way, or of the last one that had one.
     private Optional<HostFocus> focus;
@@ -58,10 +60,11 @@ final class Looks {
     /// The step that the looks are for.
     private Optional<Step> step = Optional.empty();
 
-    Looks(Plan plan, Observer observer, DetailedLook closer, Clock clock) {
+    Looks(Plan plan, Observer observer, DetailedLook closer, Writes writes, Clock clock) {
         this.plan = plan;
         this.observer = observer;
         this.closer = closer;
+        this.writes = writes;
         this.clock = clock;
         this.focus = plan.focus().stream().findFirst();
     }
@@ -103,7 +106,7 @@ final class Looks {
     }
 
     private ClusterState closer(ClusterState seen) throws InterruptedException {
-        return step.isPresent() ? closer.at(step.get(), focus, seen) : seen;
+        return step.isPresent() ? closer.at(step.get(), focus, seen, writes) : seen;
     }
 
     /// Adds to the look the data on this step's host, which is read while nothing runs there.

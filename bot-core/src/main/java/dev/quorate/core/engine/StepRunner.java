@@ -10,12 +10,13 @@ import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Trials;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.Writes;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Entry;
@@ -76,7 +77,12 @@ final class StepRunner implements AutoCloseable {
         this.ledger = ledger;
         this.clock = clock;
         this.goingDown = goingDown;
-        this.looks = new Looks(plan, new Observer(cluster, clock), new DetailedLook(cluster, clock), clock);
+        this.looks = new Looks(
+                plan,
+                new Observer(cluster, clock),
+                new DetailedLook(cluster, clock),
+                new Writes(cluster.etcd()),
+                clock);
         this.executor = new ActionExecutor(cluster);
         this.trials = new TrialGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
         this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, spool);
@@ -318,7 +324,7 @@ final class StepRunner implements AutoCloseable {
     }
 
     /// Reports the snapshot's progress, and cancels the transfer once somebody says stop.
-    private EtcdPort.Transfer saving(Mark mark, ClusterState seen) {
+    private SnapshotReader.Transfer saving(Mark mark, ClusterState seen) {
         var report = new TransferReport(clock);
         var total = SnapshotSpace.databaseBytes(seen);
         return bytes -> {

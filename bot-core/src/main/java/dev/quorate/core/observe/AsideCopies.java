@@ -5,13 +5,13 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.List;
 
 /// Reads how far the data goes that lies set aside on the hosts. It may be the furthest there is, and clients may have
 /// seen its revisions.
-public record AsideCopies(HostPort hosts) {
+public record AsideCopies(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /// Only without a quorum: plans for a cluster that serves do not choose among copies.

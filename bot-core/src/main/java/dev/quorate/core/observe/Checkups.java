@@ -42,7 +42,7 @@ public final class Checkups {
     }
 
     /// HASHES among the details is only a wish.
-    public ClusterState at(Watched cluster, Set<Detail> details) throws InterruptedException {
+    public ClusterState at(ClusterReader cluster, Set<Detail> details) throws InterruptedException {
         var cheap = details.stream().filter(detail -> detail != Detail.HASHES).collect(Collectors.toSet());
         var seen = furthest.apply(new Observer(cluster, clock, Patience.Purpose.ANSWER).look(cheap));
         if (details.contains(Detail.USAGE)) {
@@ -54,13 +54,13 @@ public final class Checkups {
     }
 
     /// Adds a second sample of the members' metrics to a look, and the trials of their next start that came too late.
-    public ClusterState again(Watched cluster, ClusterState first) throws InterruptedException {
+    public ClusterState again(ClusterReader cluster, ClusterState first) throws InterruptedException {
         var exam = new NextStarts(cluster, clock).again(first).exam();
         return first.with(new Examination(
                 exam.hosts(), new EndpointExams(cluster, clock).again(first), exam.runs(), exam.past()));
     }
 
-    private ClusterState compared(Watched cluster, ClusterState seen, ClusterHealth.Clear health)
+    private ClusterState compared(ClusterReader cluster, ClusterState seen, ClusterHealth.Clear health)
             throws InterruptedException {
         var members = MemberData.of(seen, health);
         // While the alarm is raised etcd takes no writes, so nobody waits for a hash.

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 
 /// Adds to a look what compacting and defragmenting depend on. It needs no login on any host.
-public record DatabaseLook(Watched cluster) {
+public record DatabaseLook(ClusterReader cluster) {
     private static final Duration METRICS = Duration.ofSeconds(2);
 
     /// Somebody who asks what fills the database waits for a snapshot of any size.

@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Adds to a look the details that a question, a plan or the checks of one step need.
-public record DetailedLook(Watched cluster, Clock clock) {
-    public ClusterState at(Step step, Optional<HostFocus> focus, ClusterState seen) throws InterruptedException {
+public record DetailedLook(ClusterReader cluster, Clock clock) {
+    public ClusterState at(Step step, Optional<HostFocus> focus, ClusterState seen, Writes writes)
+            throws InterruptedException {
         var wanted = EnumSet.noneOf(Detail.class);
         wanted.addAll(step.before().details());
         wanted.addAll(step.after().details());
-        return wanted.isEmpty() ? seen : with(wanted, focus, seen);
+        return wanted.isEmpty() ? seen : with(wanted, focus, seen, Optional.of(writes));
     }
 
     public ClusterState atData(HostFocus focus, ClusterState seen) {
@@ -23,10 +24,10 @@ public record DetailedLook(Watched cluster, Clock clock) {
     }
 
     public ClusterState with(Set<Detail> wanted, ClusterState seen) throws InterruptedException {
-        return with(wanted, Optional.empty(), seen);
+        return with(wanted, Optional.empty(), seen, Optional.empty());
     }
 
-    private ClusterState with(Set<Detail> wanted, Optional<HostFocus> focus, ClusterState seen)
+    private ClusterState with(Set<Detail> wanted, Optional<HostFocus> focus, ClusterState seen, Optional<Writes> writes)
             throws InterruptedException {
         var closer = seen;
         if (wanted.contains(Detail.STORED_DATA) && focus.isPresent()) {
@@ -51,7 +52,8 @@ public record DetailedLook(Watched cluster, Clock clock) {
             closer = new DatabaseLook(cluster).sampled(closer);
         }
         if (wanted.contains(Detail.WRITES)) {
-            closer = new Writes(cluster.etcd()).in(closer);
+            closer = writes.orElseThrow(() -> new IllegalArgumentException("only a step may try a write"))
+                    .in(closer);
         }
 
         return wanted.contains(Detail.HASHES) ? new Hashes(cluster, clock).in(closer) : closer;

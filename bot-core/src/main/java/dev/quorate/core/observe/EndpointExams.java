@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads at the endpoints what only a diagnosis needs.
-record EndpointExams(Watched cluster, Clock clock) {
+record EndpointExams(ClusterReader cluster, Clock clock) {
     /// Somebody waits for the first answer. What is late for it is asked again.
     private static final Duration AT_FIRST = Duration.ofMillis(900);
 

@@ -9,9 +9,10 @@ import dev.quorate.core.port.Clock;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+
 /// Adds to a look what may explain a fault. Hosts, ports and endpoints are read side by side, because somebody waits.
 
-record Examiner(Watched cluster, Clock clock) {
+record Examiner(ClusterReader cluster, Clock clock) {
 
     interface Reading {
         ClusterState in(ClusterState seen) throws InterruptedException;

@@ -10,7 +10,7 @@ import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.EtcdReader;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /// Asks the healthy voters for the hash of their data, one at a time and the leader last, because a member applies
 /// nothing while it hashes. If a compaction comes between them, all are asked again at once.
-public record Hashes(Watched cluster, Clock clock) {
+public record Hashes(ClusterReader cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /// The read rate of a slow disk.
     private static final long BYTES_A_SECOND = 16 * 1024 * 1024;
@@ -120,7 +120,7 @@ public record Hashes(Watched cluster, Clock clock) {
     /// etcd reads uncached data page by page. Its host reads the whole file in one pass, several times as fast.
     private void readAhead(ClusterState seen, MemberData one) {
         var host = one.endpoint().address();
-        if (one.bytes() > EtcdPort.LARGE_BYTES) {
+        if (one.bytes() > EtcdReader.LARGE_BYTES) {
             seen.facts(host)
                     .flatMap(HostView.Facts::data)
                     .ifPresent(data -> cluster.hosts().readAhead(host, data.path(), deadline(one)));

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+
 /// Reads on the hosts what only a diagnosis needs.
 
-record HostExams(Watched cluster, Clock clock) {
+record HostExams(ClusterReader cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(3);
 
     /// Examines these hosts in parallel. One that the look did not reach, or that does not answer in time, gets no

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Resolver;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public final class HostNames {
     private static final Duration RESOLVING = Duration.ofSeconds(1);
 
     private final Inventory configured;
-    private final HostPort hosts;
+    private final HostReader hosts;
     private final Optional<Resolver> resolver;
     /// The plan of each thread that executes a run. One may begin before the other has quite ended.
     private final Map<Thread, Fingerprint> planned = new ConcurrentHashMap<>();
@@ -38,7 +38,7 @@ public final class HostNames {
             Map<Address, Address> names, Inventory inventory, Map<Url, Url> endpoints, Map<Address, Address> logins) {}
 
     /// Without a resolver, the configured names are taken for those of the members.
-    HostNames(Inventory configured, HostPort hosts, Optional<Resolver> resolver) {
+    HostNames(Inventory configured, HostReader hosts, Optional<Resolver> resolver) {
         this.configured = configured;
         this.hosts = hosts;
         this.resolver = resolver;

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.LogRead;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
 ///
 /// Without a quorum there is no cluster to ask afterwards, so all are read twice. If nothing has grown in between, the
 /// readings were all true at one moment and can be compared. If something has, there is a quorum after all.
-record InUse(HostPort hosts) {
+record InUse(HostReader hosts) {
     private static final Duration READING = Duration.ofSeconds(20);
 
     ClusterState in(ClusterState seen) throws InterruptedException {

@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ import java.util.Optional;
 ///
 /// An equal entry proves nothing. Where rolled-back members use a term again, Raft takes the two logs for one and goes
 /// on replicating, although earlier entries differ.
-record LogComparison(HostPort hosts) {
+record LogComparison(HostReader hosts) {
     private static final Duration READING = Duration.ofSeconds(10);
 
     /// A second voter is asked because the first may have joined later, or have been sent a snapshot.

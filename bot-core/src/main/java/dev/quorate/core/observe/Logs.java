@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.LogRead;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.concurrent.Future;
 
 /// Reads how far the data of stopped members goes. Without a quorum, this decides which member may continue. With a
 /// healthy majority, it shows whether that majority has everything that a stopped member has.
-public record Logs(HostPort hosts) {
+public record Logs(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /// Adds to the look the end of each stopped member's log.

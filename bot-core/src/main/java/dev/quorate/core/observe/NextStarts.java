@@ -27,7 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /// Examines all members, and meanwhile tries on their hosts what the next start would read.
-record NextStarts(Watched cluster, Clock clock) {
+record NextStarts(ClusterReader cluster, Clock clock) {
     /// Somebody waits for the answer to a question.
     private static final Duration BRIEFLY = Duration.ofSeconds(3);
     private static final Duration LATER = Duration.ofSeconds(8);

@@ -31,22 +31,23 @@ public final class Observer {
     private static final int LOOKS = 4;
     private static final int FEW_CLUSTERS = 3;
 
-    private final Watched cluster;
+    private final ClusterReader cluster;
     private final Clock clock;
     private final Patience.Purpose purpose;
 
-    public Observer(Watched cluster, Clock clock) {
+    public Observer(ClusterReader cluster, Clock clock) {
         this(cluster, clock, Patience.Purpose.DECISION);
     }
 
-    Observer(Watched cluster, Clock clock, Patience.Purpose purpose) {
+    Observer(ClusterReader cluster, Clock clock, Patience.Purpose purpose) {
         this.purpose = purpose;
         this.cluster = cluster;
         this.clock = clock;
     }
 
     /// Looks at each of these clusters and applies `words` to the result.
-    public static <T> List<T> lookAtAll(Collection<Watched> clusters, Clock clock, Function<ClusterState, T> words)
+    public static <T> List<T> lookAtAll(
+            Collection<? extends ClusterReader> clusters, Clock clock, Function<ClusterState, T> words)
             throws InterruptedException {
         return BatchRunner.each(clusters, cluster -> words.apply(new Observer(cluster, clock).look(List.of())));
     }
@@ -54,9 +55,10 @@ public final class Observer {
     /// A cold or busy program uses up deadlines by itself. So clusters that seem ill are looked at again after all
     /// others, for as long as that makes them fewer. Of many clusters no host is visited: those logins would take
     /// minutes, and be closed again before anybody needs them.
-    public static List<ClusterState> firstLooks(List<Watched> clusters, Clock clock) throws InterruptedException {
+    public static List<ClusterState> firstLooks(List<? extends ClusterReader> clusters, Clock clock)
+            throws InterruptedException {
         var seen = new LinkedHashMap<ClusterName, ClusterState>();
-        var doubtful = clusters;
+        List<ClusterReader> doubtful = List.copyOf(clusters);
         for (var round = 1; round <= LOOKS; round++) {
             BatchRunner.each(doubtful, cluster -> {
                         var observer = new Observer(cluster, clock);

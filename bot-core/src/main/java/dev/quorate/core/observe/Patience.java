@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 
 /// Asks endpoints and hosts, and decides how long to wait for them. A refused connection is an answer. A timeout is
 /// none: the member may have stalled for a moment, or the bot itself. So only a second one counts.
-record Patience(Watched cluster, Clock clock, Purpose purpose, ExecutorService threads) {
+record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorService threads) {
 
     enum Purpose {
         /// A plan or a step rests on the look.

@@ -5,7 +5,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Probe;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /// Makes a plan that restores name tools that run. A look only lists the candidates, because trying one may take the
 /// start of a container.
-public record RestoreTools(HostPort hosts) {
+public record RestoreTools(HostReader hosts) {
     private static final Duration HOST = Duration.ofSeconds(20);
 
     /// Plans again without the tools that fail. A host without a working one keeps its tools, so that the trial of the

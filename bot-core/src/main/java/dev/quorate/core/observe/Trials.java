@@ -7,8 +7,8 @@ import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.Readiness;
 import dev.quorate.core.plan.Trial;
-import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /// Tries the needs of plans on the real hosts and at etcd, changing nothing: one visit to each host, all in parallel.
-public record Trials(EtcdPort etcd, HostPort hosts) {
+public record Trials(EtcdReader etcd, HostReader hosts) {
     /// Enough to start a container for a tool.
     private static final Duration HOST = Duration.ofSeconds(20);
 

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /// Looks at a cluster to determine whether an upgrade will work. If the members' databases matter, they are requested
 /// one at a time, because each member must read its whole database for that.
-public record UpgradeLook(Watched cluster, Clock clock) {
+public record UpgradeLook(ClusterReader cluster, Clock clock) {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
     /// The transfer rate of a slow connection.
     private static final long BYTES_A_SECOND = 4 << 20;

@@ -6,8 +6,8 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Resolver;
 import java.util.Optional;
 
-/// One cluster and the ports that reach it, under the names that its members have for their hosts.
-public record Watched(HostNames names, EtcdPort etcd, HostPort hosts, Silences silences) {
+/// One cluster with the ports that read and change it. Whoever only reads takes it as a [ClusterReader].
+public record Watched(HostNames names, EtcdPort etcd, HostPort hosts, Silences silences) implements ClusterReader {
     public Watched(HostNames names, EtcdPort etcd, HostPort hosts) {
         this(names, etcd, hosts, new Silences());
     }
@@ -21,9 +21,5 @@ public record Watched(HostNames names, EtcdPort etcd, HostPort hosts, Silences s
     public static Watched of(Inventory configured, EtcdPort etcd, HostPort hosts, Resolver resolver) {
         var names = new HostNames(configured, hosts, Optional.of(resolver));
         return new Watched(names, new NamedEtcd(etcd, names), hosts);
-    }
-
-    public Inventory inventory() {
-        return names.inventory();
     }
 }

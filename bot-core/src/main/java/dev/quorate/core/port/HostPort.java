@@ -1,98 +1,25 @@
 package dev.quorate.core.port;
 
-import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.LogEntry;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
-import dev.quorate.core.plan.Probe;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
-/// The hosts of one cluster, over SSH.
-public interface HostPort {
-    /// Collects everything a plan must know about a host, in one visit. The unit and the data directory come from
-    /// `focus` if present, and are discovered otherwise. Never throws because of the host; returns within the
-    /// deadline.
-    HostView look(Address host, Optional<HostFocus> focus, Duration deadline);
-
-    /// Reads in one visit what may explain a fault of the etcd that this look found. Changes nothing, never throws
-    /// because of the host, and returns within the deadline; empty if the host did not answer.
-    default Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
-        return Optional.empty();
-    }
-
-    /// From now on, reaches the host `name` by dialing `configured`, with the login and the pinned key of that one.
-    default void reachAs(Address name, Address configured) {}
-
+/// The hosts of one cluster, for whoever carries out an approved plan. Everybody else takes a [HostReader].
+public interface HostPort extends HostReader {
     /// Executes the action once. A lost connection or a timeout is Unknown; an exit code is Done or Refused.
     Outcome act(Action.OnHost action, Duration deadline);
-
-    /// Reads where the log in this data directory ends. Returns NotRead if a process is running the member.
-    /// Changes nothing, never throws because of the host, and returns within the deadline.
-    LogRead readLog(Address host, String dataDirectory, Duration deadline);
-
-    /// Like `readLog`, for a log that a process may be writing, such as that of a running but unresponsive member.
-    /// Entries that are just being written may be missing.
-    default LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
-        return readLog(host, dataDirectory, deadline);
-    }
-
-    /// Checks whether the log in this data directory, which may be in use, has committed this very entry. UNKNOWN if it
-    /// cannot be read or does not cover that index.
-    default Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
-        return Shared.UNKNOWN;
-    }
-
-    /// Reads the database in a `member` directory that was set aside. Returns empty if it cannot be read.
-    default Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
-        return Optional.empty();
-    }
-
-    /// Has the host read a member's database into its page cache. Changes nothing; a failure only costs time
-    /// later.
-    default void readAhead(Address host, String dataDirectory, Duration deadline) {}
-
-    /// Tries these needs of the host in one visit, and leaves nothing behind. Never throws because of the host;
-    /// returns within the deadline. A port that cannot try needs returns no results.
-    default Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
-        return Map.of();
-    }
 
     /// Executes the action once, then looks at the host in the same visit. The look is optional: if it is
     /// missing, or the outcome is not Done, the caller takes its own. It may reuse from the previous look what
     /// our actions never change: the host's clock, its free space, the program's version.
-    default Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
-        return Acted.blindly(act(action, deadline));
-    }
+    Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline);
 
     /// The outcome of an action, and the look that the same visit took after it.
     record Acted(Outcome outcome, Optional<HostView> view) {
         public static Acted blindly(Outcome outcome) {
             return new Acted(outcome, Optional.empty());
         }
-    }
-
-    /// Follows the unit's journal from this moment on. Each line arrives once, redacted and with control
-    /// characters made visible. A broken connection resumes after the last line. Closing ends it within a
-    /// second.
-    Following follow(Address host, String unit, Consumer<String> line);
-
-    /// A journal being followed.
-    interface Following extends AutoCloseable {
-        /// Hands on at once what the host has logged so far, and nothing after it. Returns false if it cannot; lines
-        /// may then still be in transit.
-        default boolean catchUp() {
-            return false;
-        }
-
-        @Override
-        void close();
     }
 }

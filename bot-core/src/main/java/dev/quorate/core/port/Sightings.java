@@ -14,15 +14,18 @@ public interface Sightings {
         }
 
         @Override
+        public Optional<Sighting> highest(ClusterName cluster) {
+            return Optional.empty();
+        }
+
+        @Override
         public void keep(ClusterName cluster, Sighting seen) {}
     };
 
     Optional<Sighting> last(ClusterName cluster);
 
     /// The sighting with the highest revision that was ever kept, under any id.
-    default Optional<Sighting> highest(ClusterName cluster) {
-        return last(cluster);
-    }
+    Optional<Sighting> highest(ClusterName cluster);
 
     /// Replaces the previous sighting.
     void keep(ClusterName cluster, Sighting seen);

@@ -14,7 +14,7 @@ public interface Tunnel extends AutoCloseable {
 
     /// Waits for the logins on the way, so that they do not count against the member's time to answer. It does not wait
     /// for one that failed the last time.
-    default void awaitLogins(Url endpoint) {}
+    void awaitLogins(Url endpoint);
 
     /// Connects to the endpoint. If the member or its host is at fault, throws what a direct connection would throw.
     Socket open(Url endpoint, Duration deadline) throws IOException;

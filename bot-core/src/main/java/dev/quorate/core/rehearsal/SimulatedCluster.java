@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
@@ -363,6 +364,34 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     public synchronized Following follow(Address host, String unit, Consumer<String> line) {
         return hosts.follow(host, unit, line);
     }
+
+    @Override
+    public EndpointView glance(Url endpoint, Duration deadline) {
+        return look(endpoint, deadline);
+    }
+
+    @Override
+    public Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return call(call, via, still);
+    }
+
+    /// Simulated snapshots are not files, so nothing can damage them.
+    @Override
+    public boolean isIntact(Snapshot snapshot) {
+        return true;
+    }
+
+    /// Simulated logs have an end, but no entries.
+    @Override
+    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return Shared.UNKNOWN;
+    }
+
+    @Override
+    public void reachAs(Address name, Address configured) {}
+
+    @Override
+    public void readAhead(Address host, String dataDirectory, Duration deadline) {}
 
     synchronized void settle() {
         mishaps.arrive();

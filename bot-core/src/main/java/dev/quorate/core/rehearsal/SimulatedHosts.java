@@ -9,7 +9,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.HostReader;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
@@ -116,14 +116,14 @@ final class SimulatedHosts {
     }
 
     /// An unreachable host sends no lines.
-    HostPort.Following follow(Address address, String unit, Consumer<String> line) {
+    HostReader.Following follow(Address address, String unit, Consumer<String> line) {
         var host = reached(address).filter(_ -> unit.equals(SimulatedHost.UNIT));
         host.ifPresent(found -> found.readers.add(line));
         return new Reading(host, line);
     }
 
     /// Delivers each line as soon as it is logged.
-    private record Reading(Optional<SimulatedHost> host, Consumer<String> line) implements HostPort.Following {
+    private record Reading(Optional<SimulatedHost> host, Consumer<String> line) implements HostReader.Following {
         @Override
         public boolean catchUp() {
             return true;

@@ -1,7 +1,7 @@
 package dev.quorate.core.watch;
 
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.ClusterReader;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,9 +21,9 @@ final class AlertOwners {
     private static final List<String> NAMING_HOSTS = List.of("instance", "ip", "node");
 
     private final Map<String, ClusterName> byName = new HashMap<>();
-    private final List<Watched> clusters;
+    private final List<ClusterReader> clusters;
 
-    AlertOwners(List<Watched> clusters) {
+    AlertOwners(List<? extends ClusterReader> clusters) {
         this.clusters = List.copyOf(clusters);
         clusters.stream().map(cluster -> cluster.inventory().name()).forEach(name -> {
             byName.putIfAbsent(name.value().toLowerCase(Locale.ROOT), name);
@@ -55,7 +55,7 @@ final class AlertOwners {
     }
 
     /// Returns the cluster's host that the alert names, or an empty text.
-    static String host(Alert alert, Watched cluster) {
+    static String host(Alert alert, ClusterReader cluster) {
         var hosts = hosts(cluster).toList();
         return labels(alert, NAMING_HOSTS)
                 .map(AlertOwners::withoutPort)
@@ -79,7 +79,7 @@ final class AlertOwners {
                 .or(() -> Optional.ofNullable(byName.get(name.toLowerCase(Locale.ROOT))));
     }
 
-    private static Stream<String> hosts(Watched cluster) {
+    private static Stream<String> hosts(ClusterReader cluster) {
         return Stream.concat(cluster.inventory().hosts().stream(), cluster.names().configured().hosts().stream())
                 .map(host -> host.value().toLowerCase(Locale.ROOT));
     }

@@ -8,7 +8,7 @@ import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.Checkups;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.question.Diagnose;
 import java.util.Collections;
@@ -20,15 +20,15 @@ import java.util.Set;
 /// Finds the cause of one cluster's trouble. This is the only part of the watch that logs in on hosts.
 final class Explanations {
 
-    private final Watched cluster;
+    private final ClusterReader cluster;
     private final Surroundings around;
     private final History history;
     private final Pacing pacing;
 
     private volatile Optional<Sight> examined = Optional.empty();
 
-    Explanations(Watched cluster, Surroundings around, History history, Pacing pacing) {
-        this.cluster = ReadOnly.closely(cluster);
+    Explanations(ClusterReader cluster, Surroundings around, History history, Pacing pacing) {
+        this.cluster = LightReads.closely(cluster);
         this.around = around;
         this.history = history;
         this.pacing = pacing;

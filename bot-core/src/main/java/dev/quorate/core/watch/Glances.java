@@ -11,9 +11,9 @@ import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
-import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Detail;
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +35,8 @@ final class Glances {
 
     private static final Duration AFTER_A_CHANGE = Duration.ofMinutes(1);
 
-    private final Watched cluster;
-    private final Watched briefly;
+    private final ClusterReader cluster;
+    private final ClusterReader briefly;
     private final Surroundings around;
     private final History history;
     private final Pacing pacing;
@@ -46,9 +46,9 @@ final class Glances {
     private Optional<Duration> shaken = Optional.empty();
 
     /// The first sample waits for `firstSample`, so that those of many clusters do not come at once.
-    Glances(Watched cluster, Surroundings around, History history, Pacing pacing, Duration firstSample) {
-        this.cluster = ReadOnly.closely(cluster);
-        briefly = ReadOnly.briefly(cluster);
+    Glances(ClusterReader cluster, Surroundings around, History history, Pacing pacing, Duration firstSample) {
+        this.cluster = LightReads.closely(cluster);
+        briefly = LightReads.briefly(cluster);
         this.around = around;
         this.history = history;
         this.pacing = pacing;

@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.finding.Report;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.question.StateLine;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /// Watches one cluster. One thread calls `round`; any may ask for the view or bring alerts.
 final class Lookout implements Incidents.Explainer {
 
-    private final Watched cluster;
+    private final ClusterReader cluster;
     private final Watch.Common common;
     private final History history;
     private final Glances glances;
@@ -40,7 +40,7 @@ final class Lookout implements Incidents.Explainer {
 
     private Set<String> released = Set.of();
 
-    Lookout(Watched cluster, Watch.Common common, Duration firstSample) {
+    Lookout(ClusterReader cluster, Watch.Common common, Duration firstSample) {
         this.cluster = cluster;
         this.common = common;
         var around = common.around();

@@ -3,7 +3,7 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.cluster.Utc;
-import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.ClusterReader;
 import dev.quorate.core.port.Inventory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,8 +61,8 @@ public final class Watch implements Board, Alerts, AutoCloseable {
     private final Map<ClusterName, Loop> loops = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    public Watch(List<Watched> clusters, WatchSettings settings, Surroundings around, Quiets quiets) {
-        var inventories = clusters.stream().map(Watched::inventory).toList();
+    public Watch(List<? extends ClusterReader> clusters, WatchSettings settings, Surroundings around, Quiets quiets) {
+        var inventories = clusters.stream().map(ClusterReader::inventory).toList();
         var watched = clusters.stream()
                 .filter(cluster -> settings.looksAt(cluster.inventory().name()))
                 .toList();

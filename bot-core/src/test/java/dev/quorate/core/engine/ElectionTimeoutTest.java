@@ -2,8 +2,6 @@ package dev.quorate.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Shared;
@@ -15,7 +13,9 @@ import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -76,23 +76,13 @@ final class ElectionTimeoutTest {
                 scene.state(),
                 List.of(),
                 Duration.ofMinutes(1),
-                EtcdPort.Transfer.TO_THE_END);
+                SnapshotReader.Transfer.TO_THE_END);
         return etcd.deadlines.getFirst();
     }
 
     /// Records the deadlines that it is called with.
-    private static final class Waiting implements EtcdPort {
+    private static final class Waiting implements ForwardingEtcd {
         private final List<Duration> deadlines = new ArrayList<>();
-
-        @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            throw new UnsupportedOperationException("nobody looks here");
-        }
-
-        @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
-            throw new UnsupportedOperationException("nobody compares here");
-        }
 
         @Override
         public Shared has(StoredChange change, Url endpoint, Duration deadline) {
@@ -108,6 +98,11 @@ final class ElectionTimeoutTest {
         @Override
         public List<Snapshot> snapshots() {
             return List.of();
+        }
+
+        @Override
+        public EtcdPort etcd() {
+            throw new UnsupportedOperationException("nothing else is asked here");
         }
     }
 }

@@ -3,16 +3,11 @@ package dev.quorate.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.Spool;
 import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Slice;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,28 +131,18 @@ final class HostLogBatchesTest {
     }
 
     /// A fake host that only supplies its journal.
-    private static final class Voice implements HostPort {
+    private static final class Voice implements ForwardingHosts {
         private Consumer<String> line = _ -> {};
 
         @Override
         public Following follow(Address host, String unit, Consumer<String> sink) {
             line = sink;
-            return () -> {};
+            return Following.NONE;
         }
 
         @Override
-        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-            throw new UnsupportedOperationException();
+        public HostPort hosts() {
+            throw new UnsupportedOperationException("nothing else is asked here");
         }
     }
 }

@@ -9,15 +9,15 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.observe.Writes;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Mark;
@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// Which hosts are visited before a step.
@@ -174,7 +173,12 @@ final class LooksTest {
 
     private Looks looks(Plan plan, Clock watch) {
         var watched = new Watched(cluster.inventory(List.of("console:ops")), cluster, visitors);
-        return new Looks(plan, new Observer(watched, watch), new DetailedLook(watched, watch), watch);
+        return new Looks(
+                plan,
+                new Observer(watched, watch),
+                new DetailedLook(watched, watch),
+                new Writes(watched.etcd()),
+                watch);
     }
 
     private String visitsBefore(Looks looks, Mark mark) throws InterruptedException {
@@ -185,7 +189,7 @@ final class LooksTest {
     }
 
     /// Records which hosts were visited.
-    private record Visitors(HostPort hosts, Queue<Address> visited) implements HostPort {
+    private record Visitors(HostPort hosts, Queue<Address> visited) implements ForwardingHosts {
         Visitors(HostPort hosts) {
             this(hosts, new ConcurrentLinkedQueue<>());
         }
@@ -194,21 +198,6 @@ final class LooksTest {
         public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
             visited.add(host);
             return hosts.look(host, focus, deadline);
-        }
-
-        @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
-            return hosts.act(action, deadline);
-        }
-
-        @Override
-        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-            return hosts.readLog(host, dataDirectory, deadline);
-        }
-
-        @Override
-        public Following follow(Address host, String unit, Consumer<String> line) {
-            return hosts.follow(host, unit, line);
         }
     }
 }

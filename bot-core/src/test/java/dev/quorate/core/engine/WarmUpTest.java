@@ -4,16 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -96,30 +91,10 @@ final class WarmUpTest {
         }
     }
 
-    private record Slow(EtcdPort etcd, UnaryOperator<EndpointView> delay) implements EtcdPort {
+    private record Slow(EtcdPort etcd, UnaryOperator<EndpointView> delay) implements ForwardingEtcd {
         @Override
         public EndpointView look(Url endpoint, Duration deadline) {
             return delay.apply(etcd.look(endpoint, deadline));
-        }
-
-        @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
-            return etcd.hash(endpoint, revision, deadline);
-        }
-
-        @Override
-        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-            return etcd.has(change, endpoint, deadline);
-        }
-
-        @Override
-        public Outcome call(EtcdCall call, Url via, Duration deadline) {
-            return etcd.call(call, via, deadline);
-        }
-
-        @Override
-        public List<Snapshot> snapshots() {
-            return etcd.snapshots();
         }
     }
 }

@@ -2,21 +2,16 @@ package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
-import dev.quorate.core.port.Outcome;
+import dev.quorate.core.port.ForwardingEtcd;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 
 /// A cluster whose views a test changes, and whose hashes it may make up for each revision.
 public record AlteredEtcd(EtcdPort etcd, UnaryOperator<EndpointView> change, LongFunction<DataHash> hashes)
-        implements EtcdPort {
+        implements ForwardingEtcd {
     public AlteredEtcd(EtcdPort etcd, UnaryOperator<EndpointView> change) {
         this(etcd, change, _ -> new DataHash.Unable("the test has no hashes"));
     }
@@ -29,20 +24,5 @@ public record AlteredEtcd(EtcdPort etcd, UnaryOperator<EndpointView> change, Lon
     @Override
     public DataHash hash(Url endpoint, long revision, Duration deadline) {
         return hashes.apply(revision);
-    }
-
-    @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return etcd.has(change, endpoint, deadline);
-    }
-
-    @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
-        return etcd.call(call, via, deadline);
-    }
-
-    @Override
-    public List<Snapshot> snapshots() {
-        return etcd.snapshots();
     }
 }

@@ -5,20 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EndpointView.Silence;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.cluster.Vitals.Part;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
@@ -98,7 +96,7 @@ final class EndpointExamsTest {
     }
 
     /// Notes what is dialed, and denies whoever asks.
-    private final class Noting implements EtcdPort {
+    private final class Noting implements ForwardingEtcd {
         @Override
         public Vitals vitals(Url endpoint, Set<Part> parts, Duration deadline) {
             parts.forEach(part -> asked.add(endpoint + " " + part));
@@ -109,21 +107,6 @@ final class EndpointExamsTest {
         }
 
         @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            return cluster.look(endpoint, deadline);
-        }
-
-        @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
-            return cluster.hash(endpoint, revision, deadline);
-        }
-
-        @Override
-        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-            return cluster.has(change, endpoint, deadline);
-        }
-
-        @Override
         public Outcome call(EtcdCall call, Url via, Duration deadline) {
             throw new AssertionError("an examination changes nothing");
         }
@@ -131,6 +114,11 @@ final class EndpointExamsTest {
         @Override
         public List<Snapshot> snapshots() {
             return List.of();
+        }
+
+        @Override
+        public EtcdPort etcd() {
+            return cluster;
         }
     }
 }

@@ -4,19 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,17 +36,7 @@ final class LogsTest {
     }
 
     /// Brings etcd up just before each read of its log.
-    private record Restarting(SimulatedCluster cluster) implements HostPort {
-        @Override
-        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-            return cluster.look(host, focus, deadline);
-        }
-
-        @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
-            return cluster.act(action, deadline);
-        }
-
+    private record Restarting(SimulatedCluster cluster) implements ForwardingHosts {
         @Override
         public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
             cluster.repairEtcd(1);
@@ -58,8 +44,8 @@ final class LogsTest {
         }
 
         @Override
-        public Following follow(Address host, String unit, Consumer<String> line) {
-            return cluster.follow(host, unit, line);
+        public HostPort hosts() {
+            return cluster;
         }
     }
 }

@@ -5,20 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -27,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -206,36 +199,16 @@ final class PatienceTest {
         return forHost;
     }
 
-    private record SlowEtcd(EtcdPort etcd) implements EtcdPort {
+    private record SlowEtcd(EtcdPort etcd) implements ForwardingEtcd {
         @Override
         public EndpointView look(Url endpoint, Duration deadline) {
             var view = etcd.look(endpoint, deadline);
             return deadline.toSeconds() < 3 ? late(view) : view;
         }
-
-        @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
-            return etcd.hash(endpoint, revision, deadline);
-        }
-
-        @Override
-        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-            return etcd.has(change, endpoint, deadline);
-        }
-
-        @Override
-        public Outcome call(EtcdCall call, Url via, Duration deadline) {
-            return etcd.call(call, via, deadline);
-        }
-
-        @Override
-        public List<Snapshot> snapshots() {
-            return etcd.snapshots();
-        }
     }
 
     /// Notes the deadline of the last visit to the third host.
-    private final class Hosts implements HostPort {
+    private final class Hosts implements ForwardingHosts {
         @Override
         public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
             if (host.equals(third.address())) {
@@ -246,18 +219,8 @@ final class PatienceTest {
         }
 
         @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
-            return cluster.act(action, deadline);
-        }
-
-        @Override
-        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-            return cluster.readLog(host, dataDirectory, deadline);
-        }
-
-        @Override
-        public Following follow(Address host, String unit, Consumer<String> line) {
-            return cluster.follow(host, unit, line);
+        public HostPort hosts() {
+            return cluster;
         }
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
@@ -16,14 +14,11 @@ import dev.quorate.core.plan.Probe;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +59,7 @@ final class RestoreToolsTest {
                         new Step("Restore", Risk.DISASTER, "", anything, action, anything, new Undo.NotNeeded(), 1)));
     }
 
-    private record Hosts(List<String> failing) implements HostPort {
+    private record Hosts(List<String> failing) implements ForwardingHosts {
         @Override
         public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
             return probes.stream()
@@ -76,23 +71,8 @@ final class RestoreToolsTest {
         }
 
         @Override
-        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Following follow(Address host, String unit, Consumer<String> line) {
-            throw new UnsupportedOperationException();
+        public HostPort hosts() {
+            throw new UnsupportedOperationException("nothing else is asked here");
         }
     }
 }

@@ -7,15 +7,12 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DatabaseEnd;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -24,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,7 +51,7 @@ final class StoredDataTest {
     }
 
     /// The stopped member's last write changed an old key.
-    private record Hosts(SimulatedCluster cluster, Deque<Shared> logs) implements HostPort {
+    private record Hosts(SimulatedCluster cluster, Deque<Shared> logs) implements ForwardingHosts {
         @Override
         public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
             var read = (LogRead.Read) cluster.readLog(host, dataDirectory, deadline);
@@ -73,18 +69,8 @@ final class StoredDataTest {
         }
 
         @Override
-        public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-            return cluster.look(host, focus, deadline);
-        }
-
-        @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
-            return cluster.act(action, deadline);
-        }
-
-        @Override
-        public Following follow(Address host, String unit, Consumer<String> line) {
-            return cluster.follow(host, unit, line);
+        public HostPort hosts() {
+            return cluster;
         }
     }
 }

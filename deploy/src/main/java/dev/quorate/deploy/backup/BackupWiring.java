@@ -12,8 +12,8 @@ import dev.quorate.core.backup.Backups;
 import dev.quorate.core.backup.SnapshotSource;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.EtcdPort;
 import dev.quorate.core.port.SecondPlace;
+import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.deploy.config.ClusterSettings;
 import dev.quorate.deploy.config.SnapshotSettings;
 import dev.quorate.etcd.SnapshotDirectory;
@@ -29,7 +29,7 @@ public record BackupWiring(Path store, ClusterSettings cluster, Clock clock) {
         return store.resolve("snapshots").resolve(cluster.inventory().name().value());
     }
 
-    public Backups backups(EtcdPort etcd) throws IOException {
+    public Backups backups(SnapshotReader etcd) throws IOException {
         return new Backups(
                 cluster.inventory().name(),
                 cluster.snapshots().map(SnapshotSettings::schedule),

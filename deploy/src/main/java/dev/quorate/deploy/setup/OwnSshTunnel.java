@@ -44,6 +44,10 @@ final class OwnSshTunnel implements Tunnel {
         return end.dialing(endpoint);
     }
 
+    /// Each connection logs in by itself, so there is nothing to wait for.
+    @Override
+    public void awaitLogins(Url endpoint) {}
+
     /// `ssh` does not tell when it is through, so a failure shows at the first read or write.
     @Override
     public Socket open(Url endpoint, Duration deadline) throws IOException {

@@ -1,15 +1,22 @@
 package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -38,7 +45,44 @@ public record NoHosts(Clock clock) implements HostPort {
     }
 
     @Override
-    public HostPort.Following follow(Address host, String unit, Consumer<String> line) {
-        return () -> {};
+    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return Acted.blindly(act(action, deadline));
+    }
+
+    @Override
+    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+        return new LogRead.NotRead(WHY);
+    }
+
+    @Override
+    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return Shared.UNKNOWN;
+    }
+
+    @Override
+    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return Optional.empty();
+    }
+
+    /// Nothing is tried, so nothing is known to be met or unmet.
+    @Override
+    public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return Map.of();
+    }
+
+    @Override
+    public void reachAs(Address name, Address configured) {}
+
+    @Override
+    public void readAhead(Address host, String dataDirectory, Duration deadline) {}
+
+    @Override
+    public Following follow(Address host, String unit, Consumer<String> line) {
+        return Following.NONE;
     }
 }

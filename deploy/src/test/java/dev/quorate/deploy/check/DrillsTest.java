@@ -11,6 +11,7 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.LogRead;
@@ -186,7 +187,7 @@ final class DrillsTest {
         assertThat(drills.doubles()).isEmpty();
     }
 
-    private final class Hosts implements HostPort {
+    private final class Hosts implements ForwardingHosts {
         @Override
         public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
             var view = cluster.look(host, focus, deadline);
@@ -219,6 +220,11 @@ final class DrillsTest {
         @Override
         public Following follow(Address host, String unit, Consumer<String> line) {
             throw new IllegalStateException("a drill follows nothing");
+        }
+
+        @Override
+        public HostPort hosts() {
+            return cluster;
         }
     }
 }

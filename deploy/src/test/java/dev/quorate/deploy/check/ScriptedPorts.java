@@ -21,6 +21,8 @@ import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.LogRead;
@@ -41,7 +43,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// A cluster of three healthy members on three hosts, for tests to spoil. It refuses every change.
-final class ScriptedPorts implements EtcdPort, HostPort {
+final class ScriptedPorts implements ForwardingEtcd, ForwardingHosts {
     private static final Instant AT = Instant.parse("2026-11-22T02:11:42Z");
 
     private final Map<Url, EndpointView> endpoints = new HashMap<>();
@@ -213,5 +215,15 @@ final class ScriptedPorts implements EtcdPort, HostPort {
     @Override
     public Following follow(Address host, String unit, Consumer<String> line) {
         throw new IllegalStateException("a checkup follows nothing");
+    }
+
+    @Override
+    public EtcdPort etcd() {
+        throw new UnsupportedOperationException("nothing else is asked here");
+    }
+
+    @Override
+    public HostPort hosts() {
+        throw new UnsupportedOperationException("nothing else is asked here");
     }
 }

@@ -67,6 +67,11 @@ final class CrashMatrixTest {
         System.out.print(StoryReport.HEAD + report.summary());
         assertThat(report.undisturbed().wrongs()).isEmpty();
         assertThat(report.undisturbed().end()).isEqualTo("done");
+        if (report.undisturbed().lastHalts().stream().anyMatch("effect Start"::equals)) {
+            assertThat(report.undisturbed().lastHalts())
+                    .as("a run that starts etcd tries its hosts")
+                    .contains("read probe");
+        }
         assertThat(report.reds()).isEmpty();
     }
 

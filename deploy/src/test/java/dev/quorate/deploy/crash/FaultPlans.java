@@ -38,13 +38,11 @@ final class FaultPlans {
                 .toList();
     }
 
-    /// Returns a kill in each combined state of record and cluster: after each event, and after each action whose
-    /// outcome is not written yet. A kill before an event equals one after the previous event. Adds a few double
-    /// kills.
+    /// Returns a kill in each combined state of record and cluster: after each event, after each action whose
+    /// outcome is not written yet, and in each probe. A kill before an event equals one after the previous event.
+    /// Adds a few double kills.
     List<FaultPlan> points() {
-        return Stream.of(
-                        at(halt -> halt.startsWith("after ") || halt.startsWith("effect "), FaultPlan::killedAt),
-                        doubles(FEW_DOUBLES))
+        return Stream.of(at(halt -> !halt.startsWith("before "), FaultPlan::killedAt), doubles(FEW_DOUBLES))
                 .flatMap(List::stream)
                 .toList();
     }

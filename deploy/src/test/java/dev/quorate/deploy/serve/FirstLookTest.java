@@ -6,10 +6,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.deploy.config.ConfigurationFile;
 import dev.quorate.deploy.config.ConfigurationFolder;
@@ -22,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,25 +42,10 @@ final class FirstLookTest {
         assertThat(bot.stop(Duration.ofSeconds(10))).isTrue();
     }
 
-    private record BreakingHosts(HostPort hosts) implements HostPort {
+    private record BreakingHosts(HostPort hosts) implements ForwardingHosts {
         @Override
         public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
             throw new IllegalArgumentException("nobody had thought of this answer");
-        }
-
-        @Override
-        public Outcome act(Action.OnHost action, Duration deadline) {
-            return hosts.act(action, deadline);
-        }
-
-        @Override
-        public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-            return hosts.readLog(host, dataDirectory, deadline);
-        }
-
-        @Override
-        public Following follow(Address host, String unit, Consumer<String> line) {
-            return hosts.follow(host, unit, line);
         }
     }
 }

@@ -1,14 +1,10 @@
 package dev.quorate.deploy.serve;
 
 import dev.quorate.chat.slack.fake.Waiting;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.deploy.kept.KeptCluster;
 import dev.quorate.deploy.postgres.PostgresServer;
@@ -91,22 +87,7 @@ final class LeaderProcess implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    private record Stalling(EtcdPort cluster, PrintStream orders) implements EtcdPort {
-        @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            return cluster.look(endpoint, deadline);
-        }
-
-        @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
-            return cluster.hash(endpoint, revision, deadline);
-        }
-
-        @Override
-        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-            return cluster.has(change, endpoint, deadline);
-        }
-
+    private record Stalling(EtcdPort cluster, PrintStream orders) implements ForwardingEtcd {
         @Override
         public Outcome call(EtcdCall call, Url via, Duration deadline) {
             if (call instanceof EtcdCall.Remove) {
@@ -122,8 +103,8 @@ final class LeaderProcess implements AutoCloseable {
         }
 
         @Override
-        public List<Snapshot> snapshots() {
-            return cluster.snapshots();
+        public EtcdPort etcd() {
+            return cluster;
         }
     }
 }

@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.chat.slack.fake.Waiting;
 import dev.quorate.core.cluster.ClusterName;
-import dev.quorate.core.cluster.DataHash;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import dev.quorate.core.run.Progress;
@@ -22,7 +18,6 @@ import dev.quorate.deploy.wiring.SystemClock;
 import dev.quorate.journal.Verification;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -135,22 +130,7 @@ final class StoreOutageTest {
 
     /// Blocks the removal once it reaches etcd, after the bot has checked that it may act.
     private record SlowRemoval(SimulatedCluster cluster, CountDownLatch reached, CountDownLatch goOn)
-            implements EtcdPort {
-        @Override
-        public EndpointView look(Url endpoint, Duration deadline) {
-            return cluster.look(endpoint, deadline);
-        }
-
-        @Override
-        public DataHash hash(Url endpoint, long revision, Duration deadline) {
-            return cluster.hash(endpoint, revision, deadline);
-        }
-
-        @Override
-        public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-            return cluster.has(change, endpoint, deadline);
-        }
-
+            implements ForwardingEtcd {
         @Override
         public Outcome call(EtcdCall call, Url via, Duration deadline) {
             if (call instanceof EtcdCall.Remove) {
@@ -166,8 +146,8 @@ final class StoreOutageTest {
         }
 
         @Override
-        public List<Snapshot> snapshots() {
-            return cluster.snapshots();
+        public EtcdPort etcd() {
+            return cluster;
         }
     }
 }

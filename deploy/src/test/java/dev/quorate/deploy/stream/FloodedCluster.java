@@ -1,33 +1,23 @@
 package dev.quorate.deploy.stream;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
-import dev.quorate.core.plan.Action;
-import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /// A cluster in memory whose hosts' journals come over SSH. etcd does not respond while one is followed, so the step
 /// lasts until every line is received.
-final class FloodedCluster implements EtcdPort, HostPort {
+final class FloodedCluster implements ForwardingEtcd, ForwardingHosts {
     private static final Address LOOPBACK = new Address("127.0.0.1");
 
     private final SimulatedCluster cluster;
@@ -81,37 +71,12 @@ final class FloodedCluster implements EtcdPort, HostPort {
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return cluster.hash(endpoint, revision, deadline);
+    public EtcdPort etcd() {
+        return cluster;
     }
 
     @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return cluster.has(change, endpoint, deadline);
-    }
-
-    @Override
-    public Outcome call(EtcdCall call, Url via, Duration deadline) {
-        return cluster.call(call, via, deadline);
-    }
-
-    @Override
-    public List<Snapshot> snapshots() {
-        return cluster.snapshots();
-    }
-
-    @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-        return cluster.look(host, focus, deadline);
-    }
-
-    @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
-        return cluster.act(action, deadline);
-    }
-
-    @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-        return cluster.readLog(host, dataDirectory, deadline);
+    public HostPort hosts() {
+        return cluster;
     }
 }

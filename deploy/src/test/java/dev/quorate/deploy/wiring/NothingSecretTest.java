@@ -18,6 +18,7 @@ import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.redaction.Redaction;
 import dev.quorate.deploy.config.ConfigurationFile;
@@ -87,7 +88,7 @@ final class NothingSecretTest {
     }
 
     /// An etcd that leaks a secret in every response.
-    private record Talkative(String words) implements EtcdPort {
+    private record Talkative(String words) implements ForwardingEtcd {
         @Override
         public EndpointView look(Url endpoint, Duration deadline) {
             return new EndpointView.Silent(
@@ -112,6 +113,11 @@ final class NothingSecretTest {
         @Override
         public List<Snapshot> snapshots() {
             return List.of();
+        }
+
+        @Override
+        public EtcdPort etcd() {
+            throw new UnsupportedOperationException("nothing else is asked here");
         }
     }
 }

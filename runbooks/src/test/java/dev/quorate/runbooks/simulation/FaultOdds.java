@@ -73,6 +73,15 @@ final class FaultOdds {
         return deaths.get(++acts);
     }
 
+    /// A story has a hundred reads or so, and the bot should survive most stories.
+    boolean diesAtRead() {
+        return is(mishaps / 40);
+    }
+
+    boolean losesRead() {
+        return is(mishaps / 2);
+    }
+
     @Nullable
     Failure mishap() {
         return is(mishaps) ? oneOf(Failure.values()) : null;

@@ -2,31 +2,41 @@ package dev.quorate.runbooks.simulation;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// The cluster and its hosts as one process of the bot reaches them: through a network that is cut at times,
 /// with answers that get lost, and with a witness beside each act.
-record FaultyNetwork(World world, SimulatedProcess process) implements EtcdPort, HostPort {
-    private static final String CUT = "no answer: the network is cut";
+record FaultyNetwork(World world, SimulatedProcess process) implements ForwardingEtcd, ForwardingHosts {
+    static final String CUT = "no answer: the network is cut";
 
     @Override
     public EndpointView look(Url endpoint, Duration deadline) {
@@ -40,16 +50,6 @@ record FaultyNetwork(World world, SimulatedProcess process) implements EtcdPort,
                         EndpointView.Silence.TIMEOUT,
                         CUT)
                 : world.cluster.look(endpoint, deadline);
-    }
-
-    @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return world.cluster.hash(endpoint, revision, deadline);
-    }
-
-    @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return world.cluster.has(change, endpoint, deadline);
     }
 
     @Override
@@ -127,13 +127,118 @@ record FaultyNetwork(World world, SimulatedProcess process) implements EtcdPort,
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-        process.breathe();
-        return world.isCutOff(host) ? new LogRead.NotRead(CUT) : world.cluster.readLog(host, dataDirectory, deadline);
+    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        return read(
+                "hash",
+                endpoint.address(),
+                new DataHash.Failed(CUT),
+                () -> world.cluster.hash(endpoint, revision, deadline));
     }
 
     @Override
-    public Following follow(Address host, String unit, Consumer<String> line) {
-        return world.cluster.follow(host, unit, line);
+    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        return read("has", endpoint.address(), Shared.UNKNOWN, () -> world.cluster.has(change, endpoint, deadline));
+    }
+
+    @Override
+    public StoredMembers members(Url endpoint, Duration deadline) {
+        return read(
+                "members",
+                endpoint.address(),
+                new StoredMembers.Unread(CUT),
+                () -> world.cluster.members(endpoint, deadline));
+    }
+
+    @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return read(
+                "mayAdminister",
+                endpoint.address(),
+                new Probe.Result.Untried(CUT),
+                () -> world.cluster.mayAdminister(endpoint, deadline));
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return read("vitals", endpoint.address(), Vitals.NONE, () -> world.cluster.vitals(endpoint, parts, deadline));
+    }
+
+    @Override
+    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return read("examine", host.address(), Optional.empty(), () -> world.cluster.examine(host, deadline));
+    }
+
+    @Override
+    public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        Map<Probe, Probe.Result> unreached = probes.stream()
+                .distinct()
+                .collect(Collectors.toMap(probe -> probe, _ -> new Probe.Result.Unreached(CUT)));
+        return read("probe", host, unreached, () -> world.cluster.probe(host, probes, deadline));
+    }
+
+    @Override
+    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        return read(
+                "readLog", host, new LogRead.NotRead(CUT), () -> world.cluster.readLog(host, dataDirectory, deadline));
+    }
+
+    @Override
+    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+        return read(
+                "readLogInUse",
+                host,
+                new LogRead.NotRead(CUT),
+                () -> world.cluster.readLogInUse(host, dataDirectory, deadline));
+    }
+
+    @Override
+    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return read(
+                "hasLogged", host, Shared.UNKNOWN, () -> world.cluster.hasLogged(host, dataDirectory, entry, deadline));
+    }
+
+    @Override
+    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return read(
+                "readSetAside", host, Optional.empty(), () -> world.cluster.readSetAside(host, directory, deadline));
+    }
+
+    /// The action may be done and the look after it lost.
+    @Override
+    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+        var outcome = act(action, deadline);
+        return new Acted(
+                outcome,
+                outcome instanceof Outcome.Done
+                        ? read(
+                                "actAndLook",
+                                action.host(),
+                                Optional.empty(),
+                                () -> Optional.of(world.cluster.look(action.host(), Optional.of(focus), deadline)))
+                        : Optional.empty());
+    }
+
+    /// A read takes time, in which the bot may die. Its answer may be lost even while the network is whole.
+    private <T> T read(String what, Address host, T unanswered, Supplier<T> answer) {
+        process.breathe();
+        process.takes(world.latencies.look());
+        if (!world.isCalm() && world.odds.diesAtRead()) {
+            world.note("read " + what + " -> death");
+            world.kill();
+            process.blockIfDead();
+        }
+        var isLost = world.isCutOff(host) || (!world.isCalm() && world.odds.losesRead());
+        world.note("read " + what + " -> " + (isLost ? "lost" : "answered"));
+        return isLost ? unanswered : answer.get();
+    }
+
+    @Override
+    public EtcdPort etcd() {
+        return world.cluster;
+    }
+
+    @Override
+    public HostPort hosts() {
+        return world.cluster;
     }
 }

@@ -208,10 +208,17 @@ final class InvariantChecker {
                 ? step.undo() instanceof Undo.By(_, var back, _) ? back : List.<Action>of()
                 : List.of(step.action());
         if (actions.isEmpty()
-                || onHost.filter(action -> !actions.contains(action)).isPresent()) {
+                || onHost.filter(action -> !actions.contains(action) && !withholdsStart(action, actions))
+                        .isPresent()) {
             throw new InvariantViolation(what + " is not what " + run.mark() + " of the plan says: " + actions);
         }
         return actions;
+    }
+
+    /// An undo may leave a member stopped that it was going to start, to protect a copy of the data.
+    private static boolean withholdsStart(Action.OnHost action, List<? extends Action> planned) {
+        return action instanceof Action.UnmaskAndReload(var host, var unit)
+                && planned.contains(new Action.UnmaskAndStart(host, unit));
     }
 
     /// Checks that each event follows the previous one, and that what it says about an action is true.

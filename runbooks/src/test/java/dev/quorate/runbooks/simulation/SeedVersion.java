@@ -10,13 +10,19 @@ enum SeedVersion {
     FIRST,
     /// Several people make concurrent asks on one cluster, approve them all and give orders to each other's runs.
     /// Looks and actions take time. The bot receives nothing until it has read its record.
-    CROWD;
+    CROWD,
+    /// Like CROWD, and the hosts answer probes and closer reads. These take time, get lost, and the bot dies in them.
+    PROBING;
 
     static SeedVersion of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
     boolean isCrowded() {
-        return this == CROWD;
+        return this != FIRST;
+    }
+
+    boolean triesHosts() {
+        return compareTo(PROBING) >= 0;
     }
 }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SimulationTest {
     private static final long SEEDS = Long.getLong("simulation.seeds", 1000);
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final SeedVersion DRAW = SeedVersion.of(System.getProperty("simulation.draw", "crowd"));
+    private static final SeedVersion DRAW = SeedVersion.of(System.getProperty("simulation.draw", "probing"));
 
     /// A seed, and the draw under which it tells the story that it was kept for.
     record Kept(SeedVersion draw, long seed) {
@@ -39,12 +40,16 @@ class SimulationTest {
     void no_seed_breaks_a_promise() {
         var broken = new ConcurrentHashMap<Long, String>();
         var ends = new ConcurrentHashMap<String, Long>();
+        var reads = ConcurrentHashMap.<String>newKeySet();
         LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(seed -> {
             try {
-                new World(DRAW, seed)
-                        .lived().stream()
-                                .filter(line -> line.contains(" ends "))
-                                .forEach(line -> ends.merge(line.replaceFirst(".* ", ""), 1L, Long::sum));
+                var story = new World(DRAW, seed).lived();
+                story.stream()
+                        .filter(line -> line.contains(" read "))
+                        .forEach(line -> reads.add(line.replaceFirst(".* read ", "")));
+                story.stream()
+                        .filter(line -> line.contains(" ends "))
+                        .forEach(line -> ends.merge(line.replaceFirst(".* ", ""), 1L, Long::sum));
             } catch (RuntimeException e) {
                 broken.put(seed, e.toString());
             }
@@ -55,6 +60,25 @@ class SimulationTest {
         assertThat(ends.keySet())
                 .as("a simulation in which nothing is finished shows nothing")
                 .containsAll(wanted());
+        assertThat(reads)
+                .as("reads that were answered, lost, and cut short by a crash")
+                .containsAll(wantedReads());
+    }
+
+    private static List<String> wantedReads() {
+        return SEEDS < 1000 || !DRAW.triesHosts()
+                ? List.of()
+                : Stream.of(
+                                "probe",
+                                "mayAdminister",
+                                "examine",
+                                "vitals",
+                                "actAndLook",
+                                "readLog",
+                                "readLogInUse",
+                                "hash")
+                        .flatMap(read -> Stream.of("answered", "lost", "death").map(end -> read + " -> " + end))
+                        .toList();
     }
 
     private static List<String> wanted() {

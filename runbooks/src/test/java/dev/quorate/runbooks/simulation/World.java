@@ -130,14 +130,18 @@ final class World {
                 .orElse(0);
     }
 
+    private Watched watchedBy(SimulatedProcess bot) {
+        var inventory = cluster.inventory(List.of("slack:C1", "discord:1"));
+        var network = new FaultyNetwork(this, bot);
+        var early = new EarlyNetwork(network);
+        return draw.triesHosts() ? new Watched(inventory, network, network) : new Watched(inventory, early, early);
+    }
+
     private SimulatedProcess begun() {
         var made = new SimulatedProcess(
                 this,
                 self -> new Engine(new Parts(
-                        List.of(new Watched(
-                                cluster.inventory(List.of("slack:C1", "discord:1")),
-                                new FaultyNetwork(this, self),
-                                new FaultyNetwork(this, self))),
+                        List.of(watchedBy(self)),
                         Runbooks.all(),
                         Policy.standard(),
                         SimulatedPeople.roster(),

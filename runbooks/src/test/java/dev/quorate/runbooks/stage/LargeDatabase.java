@@ -4,7 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.port.Clock;
-import dev.quorate.core.port.EtcdPort.Transfer;
+import dev.quorate.core.port.SnapshotReader.Transfer;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,22 +1,20 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
-import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.LogRead;
 import dev.quorate.core.port.Outcome;
@@ -29,12 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Stands between the engine and its cluster, and lets a test do something at a certain moment: right before an
 /// act, or after so many looks at endpoints. The bot waits meanwhile, so that no test races with it.
-public final class PortInterceptor implements EtcdPort, HostPort {
+public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     /// What a test does at its moment.
     public interface Interference {
         void now() throws InterruptedException;
@@ -135,21 +132,6 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return cluster.hash(endpoint, revision, deadline);
-    }
-
-    @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return cluster.has(change, endpoint, deadline);
-    }
-
-    @Override
-    public StoredMembers members(Url endpoint, Duration deadline) {
-        return cluster.members(endpoint, deadline);
-    }
-
-    @Override
     public Outcome call(EtcdCall call, Url via, Duration deadline) {
         beforeAct(call.getClass().getSimpleName());
         return cluster.call(call, via, deadline);
@@ -179,11 +161,6 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     }
 
     @Override
-    public List<Snapshot> snapshots() {
-        return cluster.snapshots();
-    }
-
-    @Override
     public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
         visits.incrementAndGet();
         var view = cluster.look(host, focus, deadline);
@@ -197,6 +174,12 @@ public final class PortInterceptor implements EtcdPort, HostPort {
             database.ifPresent(large -> large.startsOn(start.host()));
         }
         return cluster.act(action, deadline);
+    }
+
+    /// Leaves the look to the bot, because tests find their moment by counting its looks.
+    @Override
+    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return Acted.blindly(act(action, deadline));
     }
 
     /// From now on the members show their metrics, and what their databases hold.
@@ -230,11 +213,6 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     }
 
     @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-        return cluster.readLog(host, dataDirectory, deadline);
-    }
-
-    @Override
     public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
         meddle(beforeReading);
         return cluster.readLogInUse(host, dataDirectory, deadline);
@@ -243,11 +221,6 @@ public final class PortInterceptor implements EtcdPort, HostPort {
     @Override
     public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
         return cluster.readSetAside(host, directory, deadline).map(found -> setAside.orElse(found));
-    }
-
-    @Override
-    public Following follow(Address host, String unit, Consumer<String> line) {
-        return cluster.follow(host, unit, line);
     }
 
     private void beforeAct(String kind) {
@@ -261,5 +234,15 @@ public final class PortInterceptor implements EtcdPort, HostPort {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    @Override
+    public EtcdPort etcd() {
+        return cluster;
+    }
+
+    @Override
+    public HostPort hosts() {
+        return cluster;
     }
 }

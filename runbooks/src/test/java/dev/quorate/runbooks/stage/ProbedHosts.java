@@ -1,26 +1,20 @@
 package dev.quorate.runbooks.stage;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.HostFocus;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.observe.Watched;
-import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.ForwardingHosts;
 import dev.quorate.core.port.HostPort;
-import dev.quorate.core.port.LogRead;
-import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Hosts that meet every need, except those for which a test sets another answer.
-public final class ProbedHosts implements HostPort {
+public final class ProbedHosts implements ForwardingHosts {
     private final HostPort hosts;
     private final List<Probe> asked = new CopyOnWriteArrayList<>();
     private volatile Function<Probe, Probe.Result> answers = _ -> new Probe.Result.Met();
@@ -53,22 +47,7 @@ public final class ProbedHosts implements HostPort {
     }
 
     @Override
-    public HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
-        return hosts.look(host, focus, deadline);
-    }
-
-    @Override
-    public Outcome act(Action.OnHost action, Duration deadline) {
-        return hosts.act(action, deadline);
-    }
-
-    @Override
-    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
-        return hosts.readLog(host, dataDirectory, deadline);
-    }
-
-    @Override
-    public Following follow(Address host, String unit, Consumer<String> line) {
-        return hosts.follow(host, unit, line);
+    public HostPort hosts() {
+        return hosts;
     }
 }

@@ -1,19 +1,16 @@
 package dev.quorate.runbooks.watch;
 
 import dev.quorate.core.cluster.Credentials;
-import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
-import dev.quorate.core.cluster.Shared;
-import dev.quorate.core.cluster.Snapshot;
-import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.rehearsal.SimulatedCluster;
 import java.time.Duration;
@@ -26,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// A simulated cluster's etcd, with the figures that a test sets, and a network that it can cut.
-final class Gauges implements EtcdPort {
+final class Gauges implements ForwardingEtcd {
 
     volatile boolean cutOff;
     volatile Credentials credentials = Credentials.NONE;
@@ -122,22 +119,12 @@ final class Gauges implements EtcdPort {
     }
 
     @Override
-    public DataHash hash(Url endpoint, long revision, Duration deadline) {
-        return cluster.hash(endpoint, revision, deadline);
-    }
-
-    @Override
-    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return cluster.has(change, endpoint, deadline);
-    }
-
-    @Override
     public Outcome call(EtcdCall call, Url via, Duration deadline) {
         return changes.call(call, via, deadline);
     }
 
     @Override
-    public List<Snapshot> snapshots() {
-        return cluster.snapshots();
+    public EtcdPort etcd() {
+        return cluster;
     }
 }

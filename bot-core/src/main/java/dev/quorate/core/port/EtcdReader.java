@@ -1,0 +1,56 @@
+package dev.quorate.core.port;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Probe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/// The part of one cluster's etcd API that changes nothing. Every call goes to exactly one endpoint, on a client of its
+/// own, with a deadline; nothing is retried underneath.
+public interface EtcdReader {
+    /// A larger database is brought into memory before it is hashed, so that writes do not wait for the disk.
+    long LARGE_BYTES = 256L << 20;
+
+    /// Reads the status, does a linearizable read, then reads the member list and the alarms from the same endpoint.
+    /// Never throws because of the endpoint; returns within the deadline.
+    EndpointView look(Url endpoint, Duration deadline);
+
+    /// Like `look`, for whoever looks every few seconds. It may keep its connection, and puts nothing into etcd's log
+    /// while no alarm is raised.
+    EndpointView glance(Url endpoint, Duration deadline);
+
+    /// Returns the hash of this member's data up to a revision. It changes nothing, but the member applies no entries
+    /// meanwhile: a fifth of a second per gigabyte in memory, longer from a slow disk. An etcd 2 member hashes its
+    /// current data.
+    DataHash hash(Url endpoint, long revision, Duration deadline);
+
+    /// Checks whether the member at this endpoint has exactly this change in its history. Changes nothing, never
+    /// throws because of the endpoint, and returns within the deadline.
+    Shared has(StoredChange change, Url endpoint, Duration deadline);
+
+    /// Returns the members stored in this member's database, read from a fresh snapshot that is not kept. It changes
+    /// nothing, but the member reads its whole database. Never throws because of the endpoint; returns within the
+    /// deadline.
+    StoredMembers members(Url endpoint, Duration deadline);
+
+    /// Tries whether etcd lets the bot change its members. Changes nothing, and returns within the deadline.
+    Probe.Result mayAdminister(Url endpoint, Duration deadline);
+
+    /// Reads these parts of what only a diagnosis needs. Changes nothing, never throws because of the endpoint, and
+    /// returns within the deadline, without the parts that took longer.
+    Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline);
+
+    /// The snapshots of this cluster in the state directory that were complete and verified, the newest first.
+    List<Snapshot> snapshots();
+
+    /// Reads one of those files through, and returns whether it still has the checksum that it was saved with.
+    boolean isIntact(Snapshot snapshot);
+}

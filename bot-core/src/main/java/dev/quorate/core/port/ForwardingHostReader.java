@@ -1,0 +1,71 @@
+package dev.quorate.core.port;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.plan.Probe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Passes every read on, and no act, like [ForwardingEtcdReader].
+public interface ForwardingHostReader extends HostReader {
+    /// Returns the wrapped reader.
+    HostReader hosts();
+
+    @Override
+    default HostView look(Address host, Optional<HostFocus> focus, Duration deadline) {
+        return hosts().look(host, focus, deadline);
+    }
+
+    @Override
+    default Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return hosts().examine(host, deadline);
+    }
+
+    @Override
+    default void reachAs(Address name, Address configured) {
+        hosts().reachAs(name, configured);
+    }
+
+    @Override
+    default LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        return hosts().readLog(host, dataDirectory, deadline);
+    }
+
+    @Override
+    default LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+        return hosts().readLogInUse(host, dataDirectory, deadline);
+    }
+
+    @Override
+    default Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return hosts().hasLogged(host, dataDirectory, entry, deadline);
+    }
+
+    @Override
+    default Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return hosts().readSetAside(host, directory, deadline);
+    }
+
+    @Override
+    default void readAhead(Address host, String dataDirectory, Duration deadline) {
+        hosts().readAhead(host, dataDirectory, deadline);
+    }
+
+    @Override
+    default Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return hosts().probe(host, probes, deadline);
+    }
+
+    @Override
+    default Following follow(Address host, String unit, Consumer<String> line) {
+        return hosts().follow(host, unit, line);
+    }
+}

@@ -1,0 +1,50 @@
+package dev.quorate.core.watch;
+
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.HostNames;
+import dev.quorate.core.observe.Silences;
+import dev.quorate.core.port.EtcdReader;
+import dev.quorate.core.port.ForwardingEtcdReader;
+import dev.quorate.core.port.HostReader;
+import java.time.Duration;
+import java.util.List;
+
+/// A cluster without the reads that burden its members. Nobody has asked for the watch's looks, so they must not.
+record LightReads(HostNames names, EtcdReader etcd, HostReader hosts, Silences silences) implements ClusterReader {
+    /// For a look that finds causes.
+    static ClusterReader closely(ClusterReader cluster) {
+        return new LightReads(cluster.names(), new Etcd(cluster.etcd(), false), cluster.hosts(), cluster.silences());
+    }
+
+    /// For the look of every few seconds, which keeps its connections and leaves the snapshots' folder alone.
+    static ClusterReader briefly(ClusterReader cluster) {
+        return new LightReads(cluster.names(), new Etcd(cluster.etcd(), true), cluster.hosts(), new Silences());
+    }
+
+    private record Etcd(EtcdReader etcd, boolean brief) implements ForwardingEtcdReader {
+        @Override
+        public EndpointView look(Url endpoint, Duration deadline) {
+            return brief ? etcd.glance(endpoint, deadline) : etcd.look(endpoint, deadline);
+        }
+
+        @Override
+        public DataHash hash(Url endpoint, long revision, Duration deadline) {
+            return new DataHash.Unable("writes wait while a member hashes its data");
+        }
+
+        @Override
+        public StoredMembers members(Url endpoint, Duration deadline) {
+            return new StoredMembers.Unread("that would read the whole database");
+        }
+
+        @Override
+        public List<Snapshot> snapshots() {
+            return brief ? List.of() : etcd.snapshots();
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package dev.quorate.core.port;
+
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Url;
+import java.time.Duration;
+
+/// Passes everything on to a simulated etcd, for a test that disturbs a few methods. There a glance is a look and a
+/// snapshot is a call, so whoever overrides `look` or `call` gets those too.
+public interface ForwardingEtcd extends EtcdPort, ForwardingEtcdReader {
+    @Override
+    EtcdPort etcd();
+
+    @Override
+    default EndpointView glance(Url endpoint, Duration deadline) {
+        return look(endpoint, deadline);
+    }
+
+    @Override
+    default Outcome save(EtcdCall.Save call, Url via, Duration still, Transfer transfer) {
+        return call(call, via, still);
+    }
+
+    @Override
+    default Outcome call(EtcdCall call, Url via, Duration deadline) {
+        return etcd().call(call, via, deadline);
+    }
+}

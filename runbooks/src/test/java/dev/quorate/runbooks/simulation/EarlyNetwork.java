@@ -1,0 +1,103 @@
+package dev.quorate.runbooks.simulation;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DataHash;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Probe;
+import dev.quorate.core.port.EtcdPort;
+import dev.quorate.core.port.ForwardingEtcd;
+import dev.quorate.core.port.ForwardingHosts;
+import dev.quorate.core.port.HostPort;
+import dev.quorate.core.port.LogRead;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The network of the draws before [SeedVersion#PROBING], which keeps the stories of their seeds. It answers no probe
+/// and no closer read, and draws no random number for them.
+record EarlyNetwork(FaultyNetwork network) implements ForwardingEtcd, ForwardingHosts {
+    @Override
+    public EtcdPort etcd() {
+        return network;
+    }
+
+    @Override
+    public HostPort hosts() {
+        return network;
+    }
+
+    @Override
+    public DataHash hash(Url endpoint, long revision, Duration deadline) {
+        return network.etcd().hash(endpoint, revision, deadline);
+    }
+
+    @Override
+    public Shared has(StoredChange change, Url endpoint, Duration deadline) {
+        return network.etcd().has(change, endpoint, deadline);
+    }
+
+    @Override
+    public StoredMembers members(Url endpoint, Duration deadline) {
+        return new StoredMembers.Unread("nobody can read its database from here");
+    }
+
+    @Override
+    public Probe.Result mayAdminister(Url endpoint, Duration deadline) {
+        return new Probe.Result.Untried("this API has no way to ask");
+    }
+
+    @Override
+    public Vitals vitals(Url endpoint, Set<Vitals.Part> parts, Duration deadline) {
+        return Vitals.NONE;
+    }
+
+    @Override
+    public Optional<HostExam> examine(HostView.Reached host, Duration deadline) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Map<Probe, Probe.Result> probe(Address host, List<Probe> probes, Duration deadline) {
+        return Map.of();
+    }
+
+    @Override
+    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        network.process().breathe();
+        return network.world().isCutOff(host)
+                ? new LogRead.NotRead(FaultyNetwork.CUT)
+                : network.hosts().readLog(host, dataDirectory, deadline);
+    }
+
+    @Override
+    public LogRead readLogInUse(Address host, String dataDirectory, Duration deadline) {
+        return readLog(host, dataDirectory, deadline);
+    }
+
+    @Override
+    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return Shared.UNKNOWN;
+    }
+
+    @Override
+    public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Acted actAndLook(Action.OnHost action, HostFocus focus, Duration deadline) {
+        return Acted.blindly(act(action, deadline));
+    }
+}
