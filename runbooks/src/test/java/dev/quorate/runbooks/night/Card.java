@@ -1,0 +1,67 @@
+package dev.quorate.runbooks.night;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// What the approvers of a plan were told. A card permits only the loss that it describes.
+///
+/// - `atApproval`: the stage when it was approved
+/// - `inEverySnapshot`: writes that are older than any snapshot
+record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot) {
+    private static final Pattern RESTORE = Pattern.compile("All writes since the snapshot will be lost");
+    private static final Pattern LONE_START = Pattern.compile("Writes that never reached (\\S+) will be lost");
+    private static final Pattern STALE_MAJORITY = Pattern.compile("is not in the cluster afterwards");
+    private static final Pattern UNREACHED = Pattern.compile("only cut off by the network.* discards");
+    private static final Pattern UPGRADE = Pattern.compile("The way back ends with");
+    private static final Pattern NO_SPACE = Pattern.compile("NOSPACE");
+    private static final String LIVE = " member";
+
+    /// Returns those of the lost writes that the card announced.
+    Writes announcedAmong(Writes lost) {
+        if (says(RESTORE)) {
+            return lost.minus(inEverySnapshot);
+        }
+        return findSurvivor().map(host -> lost.minus(keptByRecovery(host))).orElse(Writes.NONE);
+    }
+
+    boolean announcesUpgrade() {
+        return says(UPGRADE);
+    }
+
+    boolean announcesNoSpace() {
+        return says(NO_SPACE);
+    }
+
+    private Optional<String> findSurvivor() {
+        return remarks.stream()
+                .flatMap(remark -> LONE_START.matcher(remark).results())
+                .map(found -> found.group(1))
+                .findFirst();
+    }
+
+    /// Every recovery warns of writes that never reached its survivor. That does not cover what another member holds,
+    /// unless the card also says that this member's data is given up.
+    private Writes keptByRecovery(String survivor) {
+        return atApproval.disks().entrySet().stream()
+                .filter(disk -> disk.getKey().endsWith(LIVE))
+                .filter(disk -> {
+                    var host = disk.getKey().replace(LIVE, "");
+                    return host.equals(survivor) || !givesUp(host);
+                })
+                .map(Map.Entry::getValue)
+                .reduce(Writes.NONE, Writes::plus);
+    }
+
+    private boolean givesUp(String host) {
+        return says(STALE_MAJORITY)
+                || remarks.stream()
+                        .anyMatch(remark -> remark.contains(host)
+                                && UNREACHED.matcher(remark).find());
+    }
+
+    private boolean says(Pattern words) {
+        return remarks.stream().anyMatch(remark -> words.matcher(remark).find());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.quorate.runbooks.night;
+
+import dev.quorate.runbooks.night.Night.Moment;
+import dev.quorate.runbooks.night.Night.TimedFault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// Injects and mends the faults of a night, and shows the judge the stage before and after each.
+final class Faults {
+    private final Stage stage;
+    private final Room room;
+    private final Judge judge;
+    private final List<String> events;
+    private final List<TimedFault> coming = new ArrayList<>();
+    private final List<Fault> lasting = new ArrayList<>();
+    /// The card that the bot is running.
+    private Optional<Card> running = Optional.empty();
+
+    Faults(Stage stage, Room room, Judge judge, List<String> events) {
+        this.stage = stage;
+        this.room = room;
+        this.judge = judge;
+        this.events = events;
+    }
+
+    void schedule(List<TimedFault> faults) {
+        coming.addAll(faults);
+    }
+
+    /// From now on, what changes between two faults is the doing of this plan.
+    void beginRun(Line plan) {
+        inspect();
+        running = Optional.of(judge.read(plan));
+    }
+
+    void endRun() {
+        inspect();
+        running = Optional.empty();
+    }
+
+    /// Injects the faults of this moment. During a run, those up to this percentage of its steps.
+    void strike(Moment moment, int percent) {
+        strike(timed -> timed.moment() == moment && timed.percent() <= percent, moment);
+    }
+
+    void strikeRest() {
+        strike(_ -> true, Moment.AFTER);
+    }
+
+    private void strike(Predicate<TimedFault> isDue, Moment moment) {
+        for (var timed : coming.stream().filter(isDue).toList()) {
+            coming.remove(timed);
+            if (inject(timed.fault())) {
+                events.add("fault: " + timed.fault().kind());
+                events.add("fault at: " + moment);
+            }
+        }
+    }
+
+    boolean inject(Fault fault) {
+        inspect();
+        var hasLanded = stage.inject(fault);
+        room.note("* " + fault + (hasLanded ? "" : " cannot happen"));
+        if (hasLanded) {
+            judge.noteFault(fault);
+            Optional.of(fault).filter(_ -> fault.kind().needsHands()).ifPresent(lasting::add);
+            judge(Optional.empty());
+        }
+        return hasLanded;
+    }
+
+    boolean isBotDiskFull() {
+        return lasting.stream().anyMatch(fault -> fault.kind().hitsBot());
+    }
+
+    void mendBot() {
+        mend(fault -> fault.kind().hitsBot());
+    }
+
+    /// Returns whether there was anything to mend.
+    boolean mendAll() {
+        var wasBroken = !lasting.isEmpty();
+        mend(_ -> true);
+        return wasBroken;
+    }
+
+    private void mend(Predicate<Fault> isWanted) {
+        for (var fault : lasting.stream().filter(isWanted).toList()) {
+            lasting.remove(fault);
+            inspect();
+            stage.mend(fault);
+            room.note("* " + fault + " ends");
+            // A bot that has its disk again may act at once.
+            judge(running.filter(_ -> fault.kind().hitsBot()));
+        }
+    }
+
+    void inspect() {
+        judge(running);
+    }
+
+    private void judge(Optional<Card> card) {
+        var known = judge.violations().size();
+        var truth = stage.inspect();
+        card.ifPresentOrElse(run -> judge.judgeRun(run, truth), () -> judge.judgeFaults(truth));
+        var found = judge.violations().stream().skip(known).toList();
+        found.forEach(violation -> room.note("! " + violation));
+        if (!found.isEmpty()) {
+            room.note("! served: " + truth.served().map(Writes::toString).orElse("no quorum"));
+            new TreeMap<>(truth.disks()).forEach((name, writes) -> room.note("! " + name + ": " + writes));
+        }
+    }
+}

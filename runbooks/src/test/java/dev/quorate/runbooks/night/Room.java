@@ -1,0 +1,68 @@
+package dev.quorate.runbooks.night;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The chat of a stage, with a transcript.
+final class Room {
+    /// A bot that says more than this in one night will never stop.
+    private static final int MOST_LINES = 20_000;
+
+    private static final Duration SILENCE = Duration.ofSeconds(3);
+
+    private final Stage stage;
+    private final List<String> transcript = new ArrayList<>();
+    private int heard;
+
+    Room(Stage stage) {
+        this.stage = stage;
+    }
+
+    /// Waits for silence first, so that the next line is an answer.
+    void say(String person, String words) {
+        awaitSilence();
+        interrupt(person, words);
+    }
+
+    void interrupt(String person, String words) {
+        note(person + "> " + words);
+        stage.say(person, words);
+    }
+
+    void awaitSilence() {
+        var _ = await(_ -> false, SILENCE);
+    }
+
+    /// Returns the next line that fits, or nothing after a silence of this length.
+    Optional<Line> await(Predicate<Line> fits, Duration patience) {
+        while (true) {
+            var line = stage.hear(patience);
+            line.ifPresent(this::record);
+            if (line.isEmpty() || fits.test(line.get())) {
+                return line;
+            }
+        }
+    }
+
+    private void record(Line line) {
+        if (++heard > MOST_LINES) {
+            throw new IllegalStateException("the bot does not stop talking: " + line);
+        }
+        if (!List.of("journal", "card").contains(line.kind()) && !line.state().equals("started")) {
+            note("  " + (line.kind() + " " + line.state()).strip() + ": "
+                    + line.text().replace("\n", "\n    "));
+            line.remarks().forEach(remark -> note("    - " + remark));
+        }
+    }
+
+    void note(String text) {
+        transcript.add(text);
+    }
+
+    List<String> transcript() {
+        return transcript;
+    }
+}
