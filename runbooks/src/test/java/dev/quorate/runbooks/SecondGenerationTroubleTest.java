@@ -70,7 +70,7 @@ class SecondGenerationTroubleTest {
             var told = bot.told();
             bot.says("bob", "abort");
             assertThat(bot.outcomeAfter(told).text()).contains("aborted: ");
-            assertThat(bot.kinds()).isEqualTo("BackUpData Disable StopMember UnmaskAndStart Enable");
+            assertThat(bot.kinds()).isEqualTo("BackUpData Disable StopMember UnmaskAndReload UnmaskAndStart Enable");
             assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");
         }
     }

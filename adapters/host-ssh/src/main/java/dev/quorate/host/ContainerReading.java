@@ -73,7 +73,7 @@ record ContainerReading(Report report, UnitReading systemd) {
             return new State(kubelet.activeState(), kubelet.subState(), 0);
         }
         return parked && !kubelet.masked()
-                ? new State("inactive", "dead", 0)
+                ? new State("inactive", Container.NO_MANIFEST, 0)
                 : new State("activating", "auto-restart", 0);
     }
 

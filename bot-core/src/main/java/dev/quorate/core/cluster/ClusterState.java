@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One look at one cluster: each endpoint, each host, and the verified snapshots, newest first. All views were taken
 /// in parallel and carry their own evidence. `at` is when the look began. `hashes` holds the members' data hashes, if
@@ -73,6 +74,23 @@ public record ClusterState(
         return hosts.stream().filter(host -> host.address().equals(address)).findFirst();
     }
 
+    /// Returns every host that was visited or that answers at an endpoint.
+    public List<Address> addresses() {
+        return Stream.concat(
+                        hosts.stream().map(HostView::address),
+                        answered().stream().map(view -> view.endpoint().address()))
+                .distinct()
+                .toList();
+    }
+
+    /// Whether a log on this host would be that of a former member: the host has no endpoint, and starts no etcd.
+    public boolean isRetired(Address host) {
+        return endpoints.stream().noneMatch(view -> view.endpoint().address().equals(host))
+                && unit(host)
+                        .filter(unit -> unit.startsAtBoot() || unit.running() || unit.masked())
+                        .isEmpty();
+    }
+
     public Optional<HostView.Facts> facts(Address address) {
         return host(address).flatMap(HostView::seen);
     }
@@ -101,6 +119,23 @@ public record ClusterState(
                 .filter(members -> !members.isEmpty())
                 .findFirst()
                 .orElse(List.of());
+    }
+
+    /// Returns the version that the members have agreed on, if metrics or a database were read. A member that is down
+    /// may
+    /// have missed the last change, so the highest counts. A new cluster is at 3.0 for its first seconds.
+    public Optional<Version> clusterVersion() {
+        var reported = exam.endpoints().values().stream()
+                .flatMap(vitals -> vitals.latest().flatMap(sample -> sample.of(Metric.CLUSTER_VERSION)).stream())
+                .map(minor -> new Version(3, minor.intValue(), 0));
+        var stored = hosts.stream()
+                .filter(host -> !isRetired(host.address()))
+                .flatMap(host ->
+                        host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::database).stream())
+                .flatMap(database -> database.clusterVersion().stream());
+        return Stream.concat(reported, stored)
+                .filter(version -> version.isAtLeast(3, 1, 0))
+                .max(Version::compareTo);
     }
 
     /// Checks whether a leader election may be under way: most endpoints answer, but none can do a quorum read. Fewer

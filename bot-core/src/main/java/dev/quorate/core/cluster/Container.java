@@ -34,6 +34,9 @@ public record Container(
     /// Where the manifest is kept while the pod must not start.
     public static final String PARKED = ASIDE + "/etcd.yaml";
 
+    /// The sub-state of a pod whose kubelet runs without its manifest.
+    public static final String NO_MANIFEST = "no-manifest";
+
     public static final String COMMAND = "QUORATE_COMMAND";
 
     /// Ends the pod, which outlives its kubelet. Spares an application's etcd, which has its own network namespace.

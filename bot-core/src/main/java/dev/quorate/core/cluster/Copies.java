@@ -4,11 +4,9 @@ import dev.quorate.core.cluster.HostView.DataDirectory;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Compares the cluster's data with the data on hosts where etcd is not running. A majority is healthy no matter what
 /// it holds: members that return with empty or old disks outvote the one that has the data.
@@ -28,20 +26,12 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         }
     }
 
-    /// Lists all copies, highest revision first, without needing a quorum. Empty if fewer than two are known.
+    /// Lists the members' copies, the furthest first, without needing a quorum. Empty if fewer than two are known.
     public static List<Held> held(ClusterState seen) {
-        var running = seen.answered().stream()
-                .filter(view -> view.status().revision() > 0)
-                .map(view -> new Held(view.endpoint().address(), view.status().revision()));
-        var stored = seen.hosts().stream()
-                .flatMap(host -> host
-                        .seen()
-                        .flatMap(HostView.Facts::data)
-                        .flatMap(DataDirectory::database)
-                        .map(data -> new Held(host.address(), data.revision()))
-                        .stream());
-        var all = Stream.concat(running, stored)
-                .sorted(Comparator.comparingLong(Held::revision).reversed())
+        var all = Copy.furthestFirst(seen.addresses(), host -> Copy.on(host, seen)).stream()
+                .flatMap(host -> Copy.on(host, seen).stream()
+                        .map(copy -> new Held(host, copy.extent().revision())))
+                .filter(held -> held.revision() > 0)
                 .toList();
         return all.size() < 2 ? List.of() : all;
     }
@@ -139,22 +129,6 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return standing instanceof Further || standing instanceof Apart;
     }
 
-    /// Checks that starting etcd on this host loses nothing, as far as its data could be read.
-    public boolean mayStart(Address host) {
-        var standing = standing(host);
-        return standing instanceof Covered || standing instanceof Ruined || isServing(host);
-    }
-
-    /// The data of a member that reads from the quorum is the cluster's.
-    private boolean isServing(Address host) {
-        return data(host)
-                .flatMap(DataDirectory::wal)
-                .flatMap(log -> seen.answeringAs(log.member()))
-                .filter(view ->
-                        view.endpoint().address().equals(host) && view.reading() instanceof EndpointView.Current)
-                .isPresent();
-    }
-
     /// Describes both sides: `the healthy two hold revision 1, 10.0.1.1 has revision 298 (last written 11:32 UTC)`.
     public String words(Address host) {
         var found = data(host);
@@ -184,10 +158,9 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     private boolean hasMore(DataDirectory data) {
-        return hasHigherRevision(data)
-                || data.end()
-                        .filter(end -> committed() > 0 && end.commit() > committed())
-                        .isPresent();
+        return Copy.of(data, seen.lineage())
+                .filter(Copy.of(cluster, seen)::lacksCommittedOf)
+                .isPresent();
     }
 
     private boolean hasHigherRevision(DataDirectory data) {
@@ -249,10 +222,7 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
     }
 
     private long committed() {
-        return seen.answered().stream()
-                .mapToLong(view -> view.status().raftIndex())
-                .max()
-                .orElse(0);
+        return Copy.of(cluster, seen).extent().index();
     }
 
     private Optional<DataDirectory> data(Address host) {

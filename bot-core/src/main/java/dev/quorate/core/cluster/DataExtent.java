@@ -4,9 +4,7 @@ import java.util.Optional;
 
 /// How far one copy of the data goes: two bounds for its newest revision, and the end of its raft log.
 ///
-/// Even an empty cluster's log grows, through elections, member changes and, on 3.4, each `GET /health`. So revisions
-/// decide when they certainly differ. Within one history they often do not, because a database on disk lags behind its
-/// log. Then the log decides, as in a raft election.
+/// [Copy] compares them.
 ///
 /// - `revision`: of the newest change that the copy certainly has; 0 if unknown
 /// - `atMost`: the highest possible revision once the whole log is applied
@@ -40,16 +38,14 @@ public record DataExtent(long revision, long atMost, long term, long index) {
         return revision == 0 ? Long.MAX_VALUE : revision + entries;
     }
 
-    /// Whether this copy certainly has more than the other one.
+    /// @deprecated Use [Copy#isAheadOf], which also knows the cluster's ids.
+    @Deprecated
     public boolean isFurtherThan(DataExtent other) {
-        if (revision > other.atMost) {
-            return true;
-        }
-        if (other.revision > atMost) {
-            return false;
-        }
-        var isByTerm = term != 0 && other.term != 0 && term != other.term;
-        return isByTerm ? term > other.term : index > other.index;
+        return asCopy().isAheadOf(other.asCopy());
+    }
+
+    private Copy asCopy() {
+        return new Copy(Copy.Source.LOG, Optional.empty(), this, Optional.empty(), Lineage.UNKNOWN);
     }
 
     /// For people: `revision 298`, or the index where no revision is known.

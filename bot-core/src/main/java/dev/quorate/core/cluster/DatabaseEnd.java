@@ -15,6 +15,8 @@ import java.util.Set;
 /// - `alarms`: those stored in it. They apply again at every start, also in a new cluster
 /// - `growing`: its member runs, and committed more between two readings
 /// - `lastWrite`: the last entry of its member's log that writes keys and is known to be committed
+/// - `bytes`: the size that counts against the quota; 0 if unknown
+/// - `clusterVersion`: the version that the members had agreed on when it was written
 public record DatabaseEnd(
         long revision,
         long index,
@@ -23,7 +25,9 @@ public record DatabaseEnd(
         Set<MemberId> learners,
         List<Alarm> alarms,
         boolean growing,
-        Optional<LogEntry> lastWrite) {
+        Optional<LogEntry> lastWrite,
+        long bytes,
+        Optional<Version> clusterVersion) {
     public DatabaseEnd {
         learners = Set.copyOf(learners);
         alarms = alarms.stream().sorted().toList();
@@ -31,7 +35,7 @@ public record DatabaseEnd(
 
     public DatabaseEnd(
             long revision, long index, Optional<StoredChange> newest, Shared shared, Set<MemberId> learners) {
-        this(revision, index, newest, shared, learners, List.of(), false, Optional.empty());
+        this(revision, index, newest, shared, learners, List.of(), false, Optional.empty(), 0, Optional.empty());
     }
 
     public DatabaseEnd(long revision, long index, Optional<StoredChange> newest, Shared shared) {
@@ -47,22 +51,36 @@ public record DatabaseEnd(
     }
 
     public DatabaseEnd with(Shared found) {
-        return new DatabaseEnd(revision, index, newest, found, learners, alarms, growing, lastWrite);
+        return new DatabaseEnd(
+                revision, index, newest, found, learners, alarms, growing, lastWrite, bytes, clusterVersion);
     }
 
     public DatabaseEnd with(Set<MemberId> found) {
-        return new DatabaseEnd(revision, index, newest, shared, found, alarms, growing, lastWrite);
+        return new DatabaseEnd(
+                revision, index, newest, shared, found, alarms, growing, lastWrite, bytes, clusterVersion);
     }
 
     public DatabaseEnd alarmed(List<Alarm> found) {
-        return new DatabaseEnd(revision, index, newest, shared, learners, found, growing, lastWrite);
+        return new DatabaseEnd(
+                revision, index, newest, shared, learners, found, growing, lastWrite, bytes, clusterVersion);
     }
 
     public DatabaseEnd grown() {
-        return new DatabaseEnd(revision, index, newest, shared, learners, alarms, true, lastWrite);
+        return new DatabaseEnd(
+                revision, index, newest, shared, learners, alarms, true, lastWrite, bytes, clusterVersion);
     }
 
     public DatabaseEnd logged(Optional<LogEntry> found) {
-        return new DatabaseEnd(revision, index, newest, shared, learners, alarms, growing, found);
+        return new DatabaseEnd(
+                revision, index, newest, shared, learners, alarms, growing, found, bytes, clusterVersion);
+    }
+
+    public DatabaseEnd withSize(long found) {
+        return new DatabaseEnd(
+                revision, index, newest, shared, learners, alarms, growing, lastWrite, found, clusterVersion);
+    }
+
+    public DatabaseEnd withClusterVersion(Optional<Version> found) {
+        return new DatabaseEnd(revision, index, newest, shared, learners, alarms, growing, lastWrite, bytes, found);
     }
 }

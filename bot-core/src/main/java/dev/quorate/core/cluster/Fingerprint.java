@@ -80,6 +80,14 @@ public record Fingerprint(SortedMap<String, String> facts) {
         return facts.getOrDefault("cluster", "").startsWith(BLIND);
     }
 
+    /// Returns the hosts that the look tried to visit.
+    public List<Address> hosts() {
+        return facts.keySet().stream()
+                .filter(key -> key.startsWith("machine/"))
+                .map(key -> new Address(key.substring("machine/".length())))
+                .toList();
+    }
+
     /// Checks whether this host had a member's log.
     public boolean hasLogOn(Address host) {
         return holdsLog(facts.getOrDefault("data/" + host, ""));

@@ -81,7 +81,7 @@ public final class Guard {
                         .or(() -> alarms(guarded, now))
                         .or(() -> membership(guarded, now, ours))
                         .or(() -> promotion(guarded, now))
-                        .or(() -> versions(guarded, now))
+                        .or(() -> duringUpgrade(guarded, now))
                         .or(() -> server(guarded, now));
         };
     }
@@ -288,13 +288,15 @@ public final class Guard {
                 : Optional.empty();
     }
 
-    /// Refuses changes of members during an upgrade, except removing a member that gives no vote. Finishing the upgrade
-    /// with a dead voter would mean restarting healthy ones with no failure tolerance.
-    private static Optional<Objection> versions(Change.Guarded change, ClusterHealth.Clear now) {
+    /// During an upgrade a healthy voter may not leave, because it may be the one that keeps the way back open.
+    /// A member may join, since no restart can finish the upgrade while one is missing. That needs etcd 3.
+    public static Optional<Objection> duringUpgrade(Change.Guarded change, ClusterHealth.Clear now) {
         var versions = now.versions();
         var mixed = versions.stream().anyMatch(version -> !version.sameMinor(versions.getFirst()));
         var isRestart = change instanceof Change.Stop || change instanceof Change.MoveLeader;
-        return mixed && !isRestart && !takesNoVote(change, now)
+        var joins = isAdd(change) || change instanceof Change.Promote;
+        var repairs = now.isAll(Generation.V3) && (joins || parts(change, now));
+        return mixed && !isRestart && !repairs && !takesNoVote(change, now)
                 ? Optional.of(new Objection(
                         Reason.UPGRADE,
                         "The members run different minor versions, "

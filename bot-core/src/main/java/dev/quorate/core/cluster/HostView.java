@@ -209,6 +209,8 @@ public sealed interface HostView {
             Optional<ConfigFile> configFile,
             List<DropIn> settingsFiles,
             Optional<Container> container) {
+        public static final long DEFAULT_QUOTA = 2L << 30;
+
         /// The facts of an etcd that runs on the host itself.
         public UnitFacts(
                 String name,
@@ -355,6 +357,22 @@ public sealed interface HostView {
             return onHost("ETCD_WAL_DIR")
                     .filter(path -> !path.isEmpty()
                             && !path.equals(onHost("ETCD_DATA_DIR").orElse("") + "/member/wal"));
+        }
+
+        /// Returns the size at which the next start's database raises NOSPACE. Zero in the settings means etcd's
+        /// default,
+        /// and a negative number no quota.
+        public long quota() {
+            return setting("ETCD_QUOTA_BACKEND_BYTES")
+                    .filter(text -> text.matches("-?[1-9]\\d{0,17}"))
+                    .map(Long::parseLong)
+                    .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes)
+                    .orElse(DEFAULT_QUOTA);
+        }
+
+        /// Whether kubelet runs, so that it starts etcd as soon as the manifest is in its folder.
+        public boolean awaitsManifest() {
+            return subState.equals(Container.NO_MANIFEST);
         }
 
         public boolean isPod() {

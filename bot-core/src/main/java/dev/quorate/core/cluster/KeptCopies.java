@@ -1,8 +1,9 @@
 package dev.quorate.core.cluster;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+
 /// The copies of a cluster's data that no member uses: snapshots, data that was set aside, and what the bot saw last.
 
 public record KeptCopies(ClusterState seen) {
@@ -26,13 +27,24 @@ public record KeptCopies(ClusterState seen) {
                 .toList();
     }
 
-    /// The snapshots that go beyond this revision, the furthest first.
+    /// The snapshots that go beyond this revision under any cluster id, the furthest first.
     public List<Snapshot> snapshotsBeyond(long revision) {
-        return seen.snapshots().stream()
-                .filter(snapshot -> snapshot.revision() > revision && !snapshot.is(Proof.Kind.DAMAGED))
-                .sorted(Comparator.comparingLong(Snapshot::revision).reversed())
+        return snapshotsAheadOf(atRevision(revision));
+    }
+
+    /// The snapshots that have more than this copy, the furthest first.
+    public List<Snapshot> snapshotsAheadOf(Copy kept) {
+        var ahead = seen.snapshots().stream()
+                .filter(snapshot -> !snapshot.is(Proof.Kind.DAMAGED)
+                        && Copy.of(snapshot, seen.lineage()).isAheadOf(kept))
+                .toList();
+        return Copy.furthestFirst(ahead, snapshot -> Optional.of(Copy.of(snapshot, seen.lineage()))).stream()
                 .limit(MOST_SNAPSHOTS)
                 .toList();
+    }
+
+    private Copy atRevision(long revision) {
+        return Copy.atRevision(Optional.empty(), revision, seen.lineage());
     }
 
     /// Lists each set-aside directory with its host.
@@ -53,26 +65,39 @@ public record KeptCopies(ClusterState seen) {
 
     /// Returns warnings for a plan after which the cluster continues from this revision at most.
     public List<String> warnings(long revision) {
-        var start = "WARNING: This plan keeps the data up to revision " + revision + " at most, but ";
+        return warnings(atRevision(revision));
+    }
+
+    /// Returns warnings for a plan after which the cluster continues from this copy.
+    public List<String> warnings(Copy kept) {
+        var start = "WARNING: This plan keeps the data up to revision "
+                + kept.extent().atMost() + " at most, but ";
         var warnings = new ArrayList<String>();
-        snapshotsBeyond(revision)
+        snapshotsAheadOf(kept)
                 .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.time(snapshot.at(), seen)
-                        + " has revision " + snapshot.revision() + ". `restore cluster from " + snapshot.fileName()
+                        + " has " + words(Copy.of(snapshot, seen.lineage()), kept) + ". `restore cluster from "
+                        + snapshot.fileName()
                         + "` may lose less."));
-        seen.aside().stream()
-                .filter(copy -> copy.revision() > revision)
-                .max(Comparator.comparingLong(AsideCopy::revision))
-                .ifPresent(copy ->
-                        warnings.add(start + copy.path() + " on " + copy.host() + " has revision " + copy.revision()
-                                + ". To go on from that instead, stop etcd on every host and rename each `member`"
-                                + " directory that is there. Then rename that copy to `member`, and ask `recover"
-                                + " cluster from "
-                                + copy.host() + "`."));
+        Copy.furthestFirst(seen.aside(), copy -> Optional.of(Copy.of(copy, seen.lineage()))).stream()
+                .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(kept))
+                .findFirst()
+                .ifPresent(copy -> warnings.add(start + copy.path() + " on " + copy.host() + " has "
+                        + words(Copy.of(copy, seen.lineage()), kept)
+                        + ". To go on from that instead, stop etcd on every host and rename each `member`"
+                        + " directory that is there. Then rename that copy to `member`, and ask `recover"
+                        + " cluster from "
+                        + copy.host() + "`."));
         seen.before()
-                .filter(then -> then.revision() > revision)
-                .ifPresent(then -> warnings.add(start + "I saw revision " + then.revision() + " at "
+                .filter(then -> Copy.of(then, seen.lineage()).isAheadOf(kept))
+                .ifPresent(then -> warnings.add(start + "I saw " + words(Copy.of(then, seen.lineage()), kept) + " at "
                         + Copies.time(then.at(), seen)
                         + (setAside().isEmpty() ? "." : ". First look at " + String.join(", ", setAside()) + ".")));
         return warnings;
+    }
+
+    /// A restore may have let revisions go back, so a later copy can have the lower one.
+    private static String words(Copy ahead, Copy kept) {
+        return "revision " + ahead.extent().revision()
+                + (ahead.extent().revision() > kept.extent().atMost() ? "" : " of the restored cluster");
     }
 }

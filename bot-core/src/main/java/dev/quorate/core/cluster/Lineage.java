@@ -2,6 +2,7 @@ package dev.quorate.core.cluster;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,7 +16,9 @@ import java.util.stream.Stream;
 ///   bot's restores connect with it. Empty if any cluster is accepted
 /// - `reached`: the highest revision that it is known to have had, under any id
 /// - `heldDown`: the hosts of recoveries and restores that did not finish. They look retired, and are not
-public record Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown) {
+/// - `setAside`: the id that each restore has replaced, by the suffix under which it set the old data aside
+public record Lineage(
+        List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown, Map<String, ClusterId> setAside) {
     public static final Lineage UNKNOWN = new Lineage(List.of(), Set.of(), 0, Set.of());
 
     /// What etcd takes if no `initial-cluster-token` is set.
@@ -27,6 +30,16 @@ public record Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set
         had = List.copyOf(had);
         own = Set.copyOf(own);
         heldDown = Set.copyOf(heldDown);
+        setAside = Map.copyOf(setAside);
+    }
+
+    public Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set<Address> heldDown) {
+        this(had, own, reached, heldDown, Map.of());
+    }
+
+    /// The id of the data in this directory, if a restore has set it aside there.
+    public Optional<ClusterId> clusterSetAsideIn(String path) {
+        return Optional.ofNullable(setAside.get(path.substring(path.lastIndexOf('.') + 1)));
     }
 
     /// A cluster of which only this id is known.
@@ -62,7 +75,7 @@ public record Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set
                 .flatMap(host -> foundedBy(host).stream())
                 .filter(id -> !knows(id))
                 .distinct();
-        return new Lineage(Stream.concat(founded, had.stream()).toList(), own, reached, heldDown);
+        return new Lineage(Stream.concat(founded, had.stream()).toList(), own, reached, heldDown, setAside);
     }
 
     /// Adds what a look has seen. Without a record, that is all there is to know.
@@ -71,7 +84,8 @@ public record Lineage(List<ClusterId> had, Set<ClusterId> own, long reached, Set
                 had.isEmpty() ? List.of(sighting.cluster()) : had,
                 own,
                 Math.max(reached, sighting.revision()),
-                heldDown);
+                heldDown,
+                setAside);
     }
 
     /// The token for a restore. It names the id that the restore replaces, which the record would otherwise lack if

@@ -27,8 +27,8 @@ public record LogEnd(long term, long index, long commit, long seenTerm, boolean 
         return ORDER.compare(this, other);
     }
 
-    /// Whether the other log would win an election against this one, though it ends before what this one knows to be
-    /// committed. Raft rules that out within one history, so the other member has lost data and gone on.
+    /// @deprecated Use [Copy#overrules], which also knows the revisions.
+    @Deprecated
     public boolean isOverruledBy(LogEnd other) {
         return other.term > term && other.index < commit;
     }

@@ -26,6 +26,8 @@ public enum Metric {
     PENDING_EVENTS("etcd_debugging_mvcc_pending_events_total"),
     LEASES_GRANTED("etcd_debugging_lease_granted_total"),
     LEASES_REVOKED("etcd_debugging_lease_revoked_total"),
+    /// The minor number of the version that the members have agreed on: 5 for 3.5.
+    CLUSTER_VERSION("etcd_cluster_version"),
     OPEN_FILES("process_open_fds"),
     MOST_FILES("process_max_fds"),
     STARTED("process_start_time_seconds");

@@ -18,6 +18,7 @@ public record Metrics(Instant at, Map<Series, Double> values) {
     private static final Pattern LINE =
             Pattern.compile("([a-z_]+?)(_bucket)?(\\{[^}]*+})? (-?\\d++(?:\\.\\d++)?(?:e[+-]\\d\\d?)?)(?: \\d++)?");
     private static final Pattern PEER = Pattern.compile("(?:To|Remote)=\"([0-9a-f]{1,16})\"");
+    private static final Pattern MINOR = Pattern.compile("cluster_version=\"3\\.(\\d{1,3})[\".]");
     private static final Pattern BOUND = Pattern.compile("le=\"(\\d++(?:\\.\\d++)?)\"");
     private static final Map<String, Metric> BY_NAME =
             Arrays.stream(Metric.values()).collect(Collectors.toUnmodifiableMap(Metric::word, metric -> metric));
@@ -40,8 +41,8 @@ public record Metrics(Instant at, Map<Series, Double> values) {
                 .limit(MOST_SERIES)
                 .forEach(line -> values.merge(
                         series(line),
-                        Double.parseDouble(line.group(4)),
-                        line.group(1).startsWith("grpc_") ? Double::sum : (_, later) -> later));
+                        value(line),
+                        line.group(1).matches("grpc_.*|etcd_cluster_version") ? Double::sum : (_, later) -> later));
         return Optional.of(new Metrics(at, values))
                 .filter(read -> read.of(Metric.COMMITTED).isPresent());
     }
@@ -50,6 +51,12 @@ public record Metrics(Instant at, Map<Series, Double> values) {
         return line.startsWith("etcd_")
                 || line.startsWith("proc")
                 || (line.startsWith("grpc_") && line.contains("grpc_method=\"Snapshot\""));
+    }
+
+    /// etcd has a series for each version that the cluster has had, with 1 for the present one and 0 for the others.
+    private static double value(MatchResult line) {
+        var minor = label(MINOR, Objects.requireNonNullElse(line.group(3), ""));
+        return Double.parseDouble(line.group(4)) * minor.map(Integer::parseInt).orElse(1);
     }
 
     private static Series series(MatchResult line) {

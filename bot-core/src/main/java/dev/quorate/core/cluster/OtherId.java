@@ -32,10 +32,9 @@ record OtherId(ClusterState seen, ClusterHealth.Clear cluster) {
     /// Whether the cluster has less than it had at this sighting, under whichever id that was.
     boolean hasLost(Sighting then) {
         var lineage = seen.lineage();
-        if (then.cluster().equals(cluster.id())) {
-            return then.revision() > cluster.revision();
-        }
-        return lineage.had().contains(cluster.id()) && lineage.supersedes(then.cluster(), cluster.id());
+        return then.cluster().equals(cluster.id())
+                ? Copy.of(then, lineage).isAheadOf(Copy.of(cluster, seen))
+                : lineage.had().contains(cluster.id()) && lineage.supersedes(then.cluster(), cluster.id());
     }
 
     private String why(ClusterId id) {

@@ -23,14 +23,16 @@ public final class BoltFile {
 
     private final Bytes bytes;
     private final int pageSize;
+    private final long allocatedPages;
     private final ByteOrder order;
     private final Bucket root;
 
-    private record Meta(int pageSize, long root, long transaction, ByteOrder order) {}
+    private record Meta(int pageSize, long root, long pages, long transaction, ByteOrder order) {}
 
     private BoltFile(Bytes bytes, Meta meta) throws IOException {
         this.bytes = bytes;
         this.pageSize = meta.pageSize();
+        this.allocatedPages = meta.pages();
         this.order = meta.order();
         this.root = new Bucket(this, page(meta.root()));
     }
@@ -60,6 +62,11 @@ public final class BoltFile {
 
     int pageSize() {
         return pageSize;
+    }
+
+    /// Returns the size that etcd reports and holds against its quota. The file is longer, because it grows in steps.
+    long allocatedBytes() {
+        return allocatedPages * pageSize;
     }
 
     long pages() {
@@ -99,7 +106,8 @@ public final class BoltFile {
                         && meta.getInt(4) == VERSION
                         && checksum(meta) == meta.getLong(CHECKED)
                         && isPageSize(meta.getInt(8))
-                ? Optional.of(new Meta(meta.getInt(8), meta.getLong(16), meta.getLong(48), meta.order()))
+                ? Optional.of(
+                        new Meta(meta.getInt(8), meta.getLong(16), meta.getLong(40), meta.getLong(48), meta.order()))
                 : Optional.empty();
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
+import dev.quorate.core.cluster.Version;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -36,6 +37,8 @@ public final class EtcdDatabase {
 
     private static final String PEER_URL = "\"peerURLs\":[\"";
 
+    private static final int LONGEST_VERSION = 32;
+
     private EtcdDatabase() {}
 
     public sealed interface Reading {}
@@ -60,9 +63,30 @@ public final class EtcdDatabase {
                             number(meta, "consistent_index"),
                             last.isPresent() ? change(last.get(), newest, recent(keys)) : Optional.empty())
                     .with(learners(bolt))
-                    .alarmed(alarms(bolt)));
+                    .alarmed(alarms(bolt))
+                    .withSize(bolt.allocatedBytes())
+                    .withClusterVersion(versionIfIntact(bolt)));
         } catch (Damage e) {
             return new Damaged(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Returns the version that the members had agreed on. Its patch number is always 0.
+    static Optional<Version> version(BoltFile bolt) throws IOException {
+        var bucket = bolt.bucket("cluster");
+        var entry = bucket.isPresent() ? bucket.get().get("clusterVersion") : Optional.<BucketEntry>empty();
+        return entry.isEmpty()
+                ? Optional.empty()
+                : Version.parse(StandardCharsets.US_ASCII
+                        .decode(entry.get().value(LONGEST_VERSION))
+                        .toString());
+    }
+
+    private static Optional<Version> versionIfIntact(BoltFile bolt) throws IOException {
+        try {
+            return version(bolt);
+        } catch (Damage _) {
+            return Optional.empty();
         }
     }
 

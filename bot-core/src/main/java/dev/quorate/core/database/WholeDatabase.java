@@ -3,7 +3,6 @@ package dev.quorate.core.database;
 import dev.quorate.core.cluster.Version;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +13,6 @@ public final class WholeDatabase {
     /// Those that etcd reads at every start.
     private static final List<String> BUCKETS =
             List.of("key", "meta", "lease", "alarm", "cluster", "members", "auth", "authUsers", "authRoles");
-
-    private static final int LONGEST_VERSION = 32;
 
     private WholeDatabase() {}
 
@@ -63,12 +60,7 @@ public final class WholeDatabase {
 
     /// Returns the version that the members had agreed on. Its patch number is always 0.
     public static Optional<Version> version(Bytes file) throws IOException {
-        var entry = entry(file, "cluster", "clusterVersion");
-        return entry.isEmpty()
-                ? Optional.empty()
-                : Version.parse(StandardCharsets.US_ASCII
-                        .decode(entry.get().value(LONGEST_VERSION))
-                        .toString());
+        return EtcdDatabase.version(BoltFile.open(file));
     }
 
     /// Returns the offset of the byte that is 1 while etcd demands a login, if it is 1.

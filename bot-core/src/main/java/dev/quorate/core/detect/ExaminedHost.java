@@ -11,10 +11,13 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.finding.Clue;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /// One host that a look reached, with what the detectors of hosts and data ask about it.
 
 record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached view, LastStart lastStart) {
@@ -91,6 +94,11 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
     /// How its data relates to that of the quorum, if there is one.
     Optional<Copies.Standing> standing() {
         return quorum().map(clear -> new Copies(seen, clear).standing(address()));
+    }
+
+    /// Returns the gate's verdict on a start from the data that it has.
+    StartVerdict startVerdict() {
+        return StartGate.forecast(StartRequest.toRejoin(address(), seen), seen);
     }
 
     /// The size of its database.

@@ -1,15 +1,18 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Container;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /// Words the cures that several causes on a host share, for the way that etcd is installed there.
 
 record HostCures(ExaminedHost host) {
@@ -90,10 +93,9 @@ record HostCures(ExaminedHost host) {
                                 : "Then start etcd, if it does not come back by itself."));
     }
 
-    /// An empty member would vote under its old id, and one that is ahead of the quorum would lose its data.
+    /// No gate stands before a start by systemd.
     private boolean mayStartByItself() {
-        return host.hasLog()
-                && !host.seen().holdsOutdatedLog(host.address())
-                && host.standing().map(Copies.Covered.class::isInstance).orElse(true);
+        return new StartSafety(host.seen(), StartRequest.toRejoin(host.address(), host.seen())).verdict()
+                instanceof StartVerdict.Safe;
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /// Decides what a missing quorum calls for. A recovery by force is advised only when a majority's data is seen to be
 /// gone. While a majority may still have its data, bringing those members back loses nothing.
 
@@ -169,12 +171,13 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                                 "Delete nothing. Restore a backup of your own with `etcdutl snapshot restore`.")));
     }
 
+    /// A recovery is refused while any host has more, also one whose log is damaged. Among equals, `among` comes first.
     private Address furthest(List<Address> among) {
-        return Copies.held(seen).stream()
-                .map(Copies.Held::host)
-                .filter(among::contains)
-                .findFirst()
-                .orElse(among.getFirst());
+        var hosts = Stream.concat(among.stream(), seen.addresses().stream().filter(host -> !seen.isRetired(host)))
+                .distinct()
+                .toList();
+        var best = Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).getFirst();
+        return among.stream().anyMatch(host -> Copy.on(host, seen).isPresent()) ? best : among.getFirst();
     }
 
     private List<Clue> copies() {

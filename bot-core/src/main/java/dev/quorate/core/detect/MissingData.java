@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Sighting;
@@ -17,6 +18,7 @@ import dev.quorate.core.finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
 /// The cluster lacks data that it once had, however healthy its members are.
 
 final class MissingData implements Detector {
@@ -96,7 +98,7 @@ final class MissingData implements Detector {
         }
         var others = new KeptCopies(copies.seen());
         var kept = Stream.concat(
-                        others.snapshotsBeyond(now.revision()).stream()
+                        others.snapshotsAheadOf(Copy.of(now, copies.seen())).stream()
                                 .map(snapshot ->
                                         "the snapshot " + snapshot.path() + " (revision " + snapshot.revision() + ")"),
                         others.setAside().stream())

@@ -30,14 +30,16 @@ record NextSettings(ExaminedHost host, UnitFacts unit) {
 
     Optional<Lack> lack() {
         return switchedOff()
-                .or(this::unreadable)
-                .or(this::dropped)
+                .or(this::refused)
                 .or(this::writesV2)
-                .or(this::twice)
-                .or(this::readLate)
                 .or(this::otherPeerPort)
                 .or(this::otherAddress)
                 .or(this::takenPort);
+    }
+
+    /// Returns a setting that etcd refuses, as far as that shows whether the member runs or not.
+    Optional<Lack> refused() {
+        return unreadable().or(this::dropped).or(this::twice).or(this::readLate);
     }
 
     private Optional<Lack> switchedOff() {

@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartTrial;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.finding.Code;
@@ -36,6 +37,10 @@ final class NextStart implements Detector {
             "restart-without-data",
             "The data directory in the settings does not hold the member's log, or etcd may not write there.",
             "Correct the setting, the mount or the owner.");
+    private static final Code QUOTA = code(
+            "restart-small-quota",
+            "The quota in the settings on disk is smaller than the database, so a restart raises NOSPACE.",
+            "Raise the quota before anything restarts etcd.");
     private static final Code KEY = new Code(
             "certificate-unusable",
             Layer.HOST,
@@ -65,7 +70,7 @@ final class NextStart implements Detector {
 
     @Override
     public List<Code> codes() {
-        return List.of(FILE, SETTING, VERSION, DATA, KEY, UNLOADED, READY);
+        return List.of(FILE, SETTING, VERSION, DATA, QUOTA, KEY, UNLOADED, READY);
     }
 
     @Override
@@ -99,9 +104,22 @@ final class NextStart implements Detector {
                         .flatMap(trial -> trial.lacks().stream())
                         .findFirst()
                         .map(lack -> finding(host, new NextSettings(host, unit).located(lack))))
-                .or(() -> data(host, unit));
+                .or(() -> data(host, unit))
+                .or(() -> quota(host, unit));
         return Stream.concat(
                 failing.or(() -> step.flatMap(known -> ready(host, known))).stream(), unloaded(host, unit).stream());
+    }
+
+    private static Optional<Finding> quota(ExaminedHost host, UnitFacts unit) {
+        return new NextQuota(host, unit)
+                .exceededBy(StartRequest.toRejoin(host.address(), host.seen()))
+                .filter(_ -> !unit.masked())
+                .map(lack -> QUOTA.on(
+                                host.address(),
+                                "A restart of etcd on " + host.address() + " would stop all writes: " + lack.why()
+                                        + ".")
+                        .meaning("It serves for now. Do not restart it or reboot the host before this is corrected.")
+                        .curedBy(new Cure.ByHand(lack.cure())));
     }
 
     private static Finding finding(ExaminedHost host, StartTrial.Lack lack) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -11,6 +12,7 @@ import dev.quorate.core.plan.Mask;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// Nothing starts etcd, and nothing else is known to be wrong: it was stopped, masked or killed, or systemd gave up.
 
 final class StoppedUnit implements HostCause {
@@ -83,10 +85,27 @@ final class StoppedUnit implements HostCause {
                 || (log.find(PANIC).isPresent() && log.find(MENDED).isEmpty())) {
             return Optional.empty();
         }
-        return why(host, unit)
-                .map(finding -> finding.shownBy(log.clues(ERROR))
-                        .meaning("Its data is there, so it needs no replacement.")
-                        .curedBy(new HostCures(host).start("Start etcd with the data that it has.")));
+        return why(host, unit).map(finding -> withCure(finding.shownBy(log.clues(ERROR)), host));
+    }
+
+    private static Finding withCure(Finding finding, ExaminedHost host) {
+        var intact = "Its data is there, so it needs no replacement.";
+        var cures = new HostCures(host);
+        var start = cures.start("Start etcd with the data that it has.");
+        return switch (host.startVerdict()) {
+            case StartVerdict.Safe _, StartVerdict.Unknown _ ->
+                finding.meaning(intact).curedBy(start);
+            case StartVerdict.Final last ->
+                finding.meaning(intact + " " + last.why() + " " + last.instead())
+                        .curedBy(start);
+            case StartVerdict.Unsafe(var reason, var why, var instead) ->
+                switch (reason) {
+                    case DATA -> finding.meaning(why).curedBy(new Cure.ByHand(instead));
+                    case SETTINGS ->
+                        finding.meaning(intact + " " + why)
+                                .curedBy(new Cure.ByHand(instead), cures.start("Then start etcd."));
+                };
+        };
     }
 
     private static Optional<Finding> why(ExaminedHost host, UnitFacts unit) {

@@ -13,18 +13,23 @@ import java.util.Optional;
 /// Remembers how far each cluster's data went, and under which ids. Revisions never decrease on their own, and no
 /// earlier id returns: if either happens, the data was lost or replaced.
 record FurthestSeen(Sightings sightings, Lineages lineages) {
-    /// Adds the cluster's past to the look. If the look goes further, it becomes the stored sighting.
-    ClusterState in(ClusterState seen, Inventory cluster) {
+    /// Adds the cluster's past to the look, and stores nothing.
+    ClusterState recall(ClusterState seen, Inventory cluster) {
         var runs = lineages.runs(seen.name());
         var recorded = Lineages.of(runs, cluster.id());
         var before = before(sightings.last(seen.name()), runs, recorded);
         var lineage = before.map(recorded::with).orElse(recorded);
-        var known = seen.with(before)
+        return seen.with(before)
                 .with(sightings
                         .highest(seen.name())
                         .map(lineage::with)
                         .orElse(lineage)
                         .withFoundersIn(seen));
+    }
+
+    /// Like `recall`. If the look goes further, it becomes the stored sighting.
+    ClusterState in(ClusterState seen, Inventory cluster) {
+        var known = recall(seen, cluster);
         if (seen.health() instanceof ClusterHealth.Clear health && goesFurther(known, health)) {
             var index = seen.answered().stream()
                     .mapToLong(view -> view.status().raftIndex())

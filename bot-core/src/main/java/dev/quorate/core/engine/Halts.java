@@ -120,6 +120,11 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
         return false;
     }
 
+    /// Halts an undo for good. The next `abort` leaves everything as it is.
+    boolean cannotUndo(String why) {
+        return needsPerson(why, false);
+    }
+
     boolean needsPerson(String why) {
         return needsPerson(why, true);
     }

@@ -8,6 +8,7 @@ import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.Journal;
 import dev.quorate.core.run.RunId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +65,13 @@ public final class Lineages {
         var fold = new Fold();
         runs.forEach(fold::add);
         pinned.ifPresent(fold::meet);
-        return new Lineage(fold.had, fold.own, fold.reached, fold.heldDown);
+        return new Lineage(fold.had, fold.own, fold.reached, fold.heldDown, fold.setAside);
     }
 
     private static final class Fold {
         private final List<ClusterId> had = new ArrayList<>();
         private final Set<Address> heldDown = new HashSet<>();
+        private final Map<String, ClusterId> setAside = new HashMap<>();
 
         /// The groups of ids that restores connect; `own` is the one that the cluster was last seen in.
         private final List<Set<ClusterId>> families = new ArrayList<>();
@@ -101,6 +103,7 @@ public final class Lineages {
                 own.add(run.id());
             }
             if (run.served()) {
+                run.replaced().ifPresent(old -> run.suffix().ifPresent(suffix -> setAside.put(suffix, old)));
                 goOnAs(run.id());
             }
         }

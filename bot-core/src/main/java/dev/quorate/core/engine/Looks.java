@@ -109,6 +109,11 @@ final class Looks {
         return step.isPresent() ? closer.at(step.get(), focus, seen, writes) : seen;
     }
 
+    /// Adds the data of all members that do not serve.
+    ClusterState withAllData(ClusterState seen) throws InterruptedException {
+        return closer.atAllLogs(seen);
+    }
+
     /// Adds to the look the data on this step's host, which is read while nothing runs there.
     ClusterState atData(ClusterState seen) {
         return focus.map(host -> closer.atData(host, seen)).orElse(seen);

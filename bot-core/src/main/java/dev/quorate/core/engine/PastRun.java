@@ -21,6 +21,7 @@ import java.util.Optional;
 ///
 /// - `id`: that of its plan; for a restore, the new one
 /// - `replaced`: the id before a restore, if its plan names it
+/// - `suffix`: under which a restore sets the old data aside
 /// - `served`: whether it has passed a point of no return; after that a restored cluster has clients
 /// - `revision`: one that the cluster had, or that this run may have given it; 0 if it names none
 /// - `at`: of its last event
@@ -28,6 +29,7 @@ record PastRun(
         Kind kind,
         ClusterId id,
         Optional<ClusterId> replaced,
+        Optional<String> suffix,
         RunState state,
         boolean touched,
         boolean served,
@@ -51,6 +53,7 @@ record PastRun(
                 kind,
                 plan.clusterId(),
                 replaced(plan),
+                plan.actions(Action.SetAside.class).map(Action.SetAside::suffix).findFirst(),
                 run.state(),
                 run.touched(),
                 run.pointsPassed().stream().anyMatch(step -> step <= run.verified()),

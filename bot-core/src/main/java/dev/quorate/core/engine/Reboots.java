@@ -4,10 +4,12 @@ import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.notice.StartText;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Progress;
@@ -131,14 +133,22 @@ final class Reboots {
                 && Reboot.before(progress, repeat.after(), seen) instanceof Verdict.Holds) {
             return Optional.empty();
         }
-        var objection = why(Reboot.before(progress, repeat.before(), seen)).or(() -> keeps(repeat, seen));
+        var objection = why(Reboot.before(progress, repeat.before(), seen)).or(() -> keeps(progress, repeat, seen));
         if (objection.isPresent()) {
             return objection;
         }
         ledger.append(run, new RunEvent.Repeated(progress.mark(), repeat.step()));
         var actions = List.of(repeat.action());
         looks.willAct(actions);
-        var acted = executor.on(actions, seen, plan.focus(), Duration.ofSeconds(step.waitSeconds()), _ -> true);
+        var result = executor.on(
+                progress.mark(), actions, seen, plan.focus(), Duration.ofSeconds(step.waitSeconds()), _ -> true);
+        return switch (result) {
+            case ActionExecutor.Sent(var acted) -> awaitProof(repeat, acted);
+            case ActionExecutor.Barred barred -> Optional.of(StartText.halted(barred.host(), barred.verdict()));
+        };
+    }
+
+    private Optional<String> awaitProof(Reboot.Repeat repeat, HostPort.Acted acted) throws InterruptedException {
         acted.view().ifPresent(looks::actedAndSaw);
         var wait = new Polling(clock, PROOF);
         var missing = why(repeat.after().on(looks.again()));
@@ -151,8 +161,8 @@ final class Reboots {
 
     /// Objects to what no approver has seen: the stop of a voter that cannot be spared, or setting aside keys. An etcd
     /// that started by itself in the emptied directory may have founded a cluster and served clients.
-    private Optional<String> keeps(Reboot.Repeat repeat, ClusterState seen) {
-        if (repeat.action().effects().quorum() instanceof Change.Guarded) {
+    private Optional<String> keeps(Progress progress, Reboot.Repeat repeat, ClusterState seen) {
+        if (repeat.action().effects().quorum() instanceof Change.Guarded || stopsListedMember(progress, repeat, seen)) {
             return new StepAttempt(plan, Mark.forward(repeat.step())).objection(seen);
         }
         var aside = repeat.action().as(Action.SetAside.class);
@@ -170,6 +180,22 @@ final class Reboots {
                 .map(_ -> "etcd started there by itself, and " + directory + "/member may hold writes that exist"
                         + " nowhere else. To go on without them, type on " + host + " `" + focus.moveAside(suffix)
                         + "`, which deletes nothing");
+    }
+
+    /// The boot has started a member that the run still knows as one, and its vote may be needed by now.
+    private static boolean stopsListedMember(Progress progress, Reboot.Repeat repeat, ClusterState seen) {
+        var effects = repeat.action().effects();
+        return effects.stops()
+                && effects.host()
+                        .flatMap(seen::unit)
+                        .filter(HostView.UnitFacts::running)
+                        .isPresent()
+                && effects.host()
+                        .flatMap(seen::facts)
+                        .flatMap(HostView.Facts::data)
+                        .flatMap(HostView.DataDirectory::wal)
+                        .flatMap(log -> progress.baseline().member(log.member().hex()))
+                        .isPresent();
     }
 
     private static boolean mayHoldKeys(HostView.DataDirectory data) {

@@ -141,7 +141,7 @@ final class RunQueue {
 
     /// Runs the plan in a thread of its own.
     synchronized void execute(Permit permit, RunId run) {
-        var runner = new Runner(permit, run, cluster, ledger, approverCheck, store.spool(), clock, goingDown);
+        var runner = new Runner(permit, run, cluster, ledger, approverCheck, store, clock, goingDown);
         var planned = permit.plan().fingerprint();
         runnerThread = Optional.of(Thread.ofVirtual().name("run-" + run).start(() -> {
             cluster.names().hold(planned);

@@ -13,7 +13,7 @@ import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Journal;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Mark;
 import dev.quorate.core.run.Next;
 import dev.quorate.core.run.Progress;
@@ -48,7 +48,7 @@ final class Runner {
             Watched cluster,
             Ledger ledger,
             ApproverCheck approverCheck,
-            Spool spool,
+            Store store,
             Clock clock,
             BooleanSupplier goingDown) {
         this.permit = permit;
@@ -59,7 +59,7 @@ final class Runner {
         this.clock = clock;
         this.goingDown = goingDown;
         this.halts = new Halts(run, ledger, new DetailedLook(cluster, clock));
-        this.steps = new StepRunner(permit.plan(), run, cluster, ledger, spool, clock, goingDown);
+        this.steps = new StepRunner(permit.plan(), run, cluster, ledger, store, clock, goingDown);
     }
 
     /// Returns when the run is over, waits for a person, or was parked because the bot goes down.
@@ -140,14 +140,7 @@ final class Runner {
             case Next.Ask _ -> steps.ask(progress);
             case Next.Finish _ ->
                 close(RunState.DONE, Summary.done(progress, ledger.journal().entries(run), clock.now()));
-            case Next.GiveUp _ ->
-                close(
-                        isVoid(progress) ? RunState.VOID : RunState.FAILED,
-                        Sentences.lines(
-                                HaltedRunText.afterAbort(progress) + whyTakenBack(),
-                                SetAsideText.of(permit.plan(), ledger.journal().entries(run))
-                                        + HaltedRunText.leftAfterAbort(progress)
-                                        + lacking()));
+            case Next.GiveUp _ -> giveUp(progress);
             case Next.Wait _, Next.Nothing _ -> false;
         };
     }
@@ -193,11 +186,19 @@ final class Runner {
                 && ledger.journal().entries(run).getLast().event() instanceof RunEvent.RetryAsked;
     }
 
-    /// Reports members that must not be started now: undoing steps may leave a majority that lacks data which another
-    /// host has.
-    private String lacking() throws InterruptedException {
+    /// Ends an aborted run. It reports members that must not be started now, because undoing steps may leave a majority
+    /// that lacks data which another host has.
+    private boolean giveUp(Progress progress) throws InterruptedException {
         var seen = withData();
-        return HaltedRunText.ofData(seen) + SetAsideText.stranded(seen);
+        var stopped = steps.leftStopped(progress, seen);
+        return close(
+                isVoid(progress) ? RunState.VOID : RunState.FAILED,
+                Sentences.lines(
+                        HaltedRunText.afterAbort(progress, stopped.keySet()) + whyTakenBack(),
+                        SetAsideText.of(permit.plan(), ledger.journal().entries(run))
+                                + HaltedRunText.leftAfterAbort(progress)
+                                + HaltedRunText.ofData(seen, stopped)
+                                + SetAsideText.stranded(seen)));
     }
 
     private static boolean isIdle(Next next) {

@@ -1,6 +1,5 @@
 package dev.quorate.core.engine;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.BlockedMember;
 import dev.quorate.core.cluster.Change;
@@ -9,6 +8,8 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.finding.FindingText;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// One step of a plan, forward or back: its actions, its proof, and the guards' verdict on it. Pure.
@@ -62,11 +64,9 @@ record StepAttempt(Plan plan, Mark mark) {
                 : List.of(step().action());
     }
 
-    /// Returns the actions to execute now. On the way back, and for a defragmentation, they depend on the look.
+    /// Returns the actions to execute now. For a defragmentation, they depend on the look.
     List<Action> actions(ClusterState seen) {
-        return mark.isBack() && step().undo() instanceof Undo.By undo
-                ? undo.actionsIn(seen)
-                : defragments().map(one -> one.actionsIn(seen)).orElseGet(this::actions);
+        return defragments().map(one -> one.actionsIn(seen)).orElseGet(this::actions);
     }
 
     private Optional<Action.Defragment> defragments() {
@@ -76,12 +76,6 @@ record StepAttempt(Plan plan, Mark mark) {
     /// Whether a member answers nothing while the action lasts, however long we have waited for it.
     boolean blocks() {
         return effects().pace() == Effects.Pace.BLOCKS_MEMBER;
-    }
-
-    /// Checks whether this undo restarts a stopped member, which needs a look at that member's data.
-    boolean startsAgain() {
-        return mark.isBack()
-                && actions().stream().anyMatch(action -> action.effects().resumes());
     }
 
     Action action() {
@@ -94,18 +88,33 @@ record StepAttempt(Plan plan, Mark mark) {
 
     /// Whether it is done. A proof counts only from the cluster that was approved.
     Verdict proof(ClusterState seen) {
-        return fromApproved(seen, proof()::on);
+        return fromApproved(seen, look -> unstarted(look, UnitFacts::stopped).orElseGet(() -> proof().on(look)));
     }
 
     /// Whether it is done, after the action has reported success.
     Verdict confirmedProof(ClusterState seen) {
-        return fromApproved(seen, proof()::onceConfirmed);
+        return fromApproved(
+                seen,
+                look -> unstarted(look, unit -> unit.activeState().equals("inactive"))
+                        .orElseGet(() -> proof().onceConfirmed(look)));
     }
 
     private Verdict fromApproved(ClusterState seen, Function<ClusterState, Verdict> check) {
         return seen.health() instanceof ClusterHealth.Clear clear && !isApproved(clear.id())
                 ? Verdict.never("the endpoints answer as cluster " + clear.id() + " now, not as " + plan.clusterId())
                 : check.apply(seen);
+    }
+
+    /// An undo lifts the mask before it asks the gate, so a unit without a mask does not prove that it was started.
+    /// A unit that has failed counts as started only once the start is confirmed: a stop can leave it so too.
+    private Optional<Verdict> unstarted(ClusterState seen, Predicate<UnitFacts> isStopped) {
+        return actions().stream()
+                .map(Action::effects)
+                .filter(effects -> mark.isBack() && effects.resumes())
+                .flatMap(effects -> effects.host().flatMap(seen::unit).stream())
+                .filter(unit -> isStopped.test(unit) && !unit.awaitsManifest())
+                .findFirst()
+                .map(unit -> Verdict.not(unit.name() + " is stopped"));
     }
 
     /// A recovery may begin by stopping members that answer under another id than the one whose data it brings back.
@@ -123,10 +132,7 @@ record StepAttempt(Plan plan, Mark mark) {
     /// Returns the guards' objection, without a final period. NOSPACE is a reason not to plan an add, but etcd
     /// carries one out, and a recovery has to.
     Optional<String> objection(ClusterState seen) {
-        var empty = effects().host().filter(host -> effects().resumes() && isEmpty(seen, host));
-        if (empty.isPresent()) {
-            return Optional.of("etcd on " + empty.get() + " has no log to start with");
-        }
+
         if (!mark.isBack() && step().before() instanceof RestartCheck.ComesBack check) {
             var obstacle = Obstacles.toRestart(check.host(), seen);
             if (obstacle.isPresent()) {
@@ -138,6 +144,10 @@ record StepAttempt(Plan plan, Mark mark) {
         if (isBeyondGuarding() || givesBack() || isAsUnclearAsApproved(seen)) {
             return Optional.empty();
         }
+        if (mayStopHiddenVoter(seen)) {
+            return Optional.of("the cluster has a quorum with members that do not answer me, and "
+                    + effects().host().orElseThrow() + " may be one of them");
+        }
         return seen.health() instanceof ClusterHealth.Clear health
                 ? Guard.objection(
                                 Calls.change(actions(seen).getFirst(), health),
@@ -145,6 +155,17 @@ record StepAttempt(Plan plan, Mark mark) {
                                 ours(health))
                         .map(objection -> withoutStop(objection.why()))
                 : Optional.of("I cannot see the cluster clearly right now");
+    }
+
+    private boolean mayStopHiddenVoter(ClusterState seen) {
+        return effects().stops()
+                && seen.health() instanceof ClusterHealth.Clear health
+                && !health.quorum().holds()
+                && effects()
+                        .host()
+                        .flatMap(seen::unit)
+                        .filter(UnitFacts::running)
+                        .isPresent();
     }
 
     private static String withoutStop(String sentence) {
@@ -159,13 +180,39 @@ record StepAttempt(Plan plan, Mark mark) {
     }
 
     /// A plan that was approved for a cluster without a quorum, or for a split one, works on hosts while that state
-    /// lasts. Its own checks protect the data.
+    /// lasts. Its own checks protect the data. After a lone start, a missing quorum is a new fault.
     private boolean isAsUnclearAsApproved(ClusterState seen) {
+        var hasServed = plan.steps().subList(0, mark.step() - 1).stream()
+                .anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
         return effects().host().isPresent()
+                && !(hasServed && takesAway())
                 && !(seen.health() instanceof ClusterHealth.Clear)
                 && Objects.equals(
                         seen.fingerprint().facts().get("cluster"),
                         plan.fingerprint().facts().get("cluster"));
+    }
+
+    /// Whether the step stops a member or moves its data away.
+    private boolean takesAway() {
+        return actions().stream()
+                .anyMatch(action -> action.effects().stops()
+                        || action.as(Action.SetAside.class).isPresent());
+    }
+
+    /// Whether this undo would give up what a restore has put on a host.
+    boolean undoesRestore() {
+        return mark.isBack() && plan.makesItAnew() && takesAway();
+    }
+
+    /// Whether clients may have written to the restored cluster. It needs a leader for that, and each election leaves
+    /// an entry of a later term in the logs. `seen` must hold the stored data.
+    boolean hasRestoreServed(ClusterState seen) {
+        return (seen.health() instanceof ClusterHealth.Clear health
+                        && health.id().equals(plan.clusterId()))
+                || seen.hosts().stream()
+                        .filter(host -> Lineage.logOn(host).equals(Optional.of(plan.clusterId())))
+                        .flatMap(host -> host.seen().flatMap(HostView.Facts::data).stream())
+                        .anyMatch(data -> data.end().map(end -> end.term() > 1).orElse(!data.damaged()));
     }
 
     /// An undo or a restart restores a host even without a quorum, because its voter may be the missing one.
@@ -174,18 +221,6 @@ record StepAttempt(Plan plan, Mark mark) {
                 && effects().host().isPresent()
                 && !effects().stops()
                 && effects().quorum() instanceof Change.Free;
-    }
-
-    /// Checks whether the host lacks the data that an earlier step of the way back should have put there.
-    private static boolean isEmpty(ClusterState seen, Address host) {
-        // Without its manifest, kubelet starts no etcd.
-        return seen.unit(host)
-                        .filter(unit -> unit.isPod() && !unit.startsAtBoot())
-                        .isEmpty()
-                && seen.facts(host)
-                        .flatMap(HostView.Facts::data)
-                        .filter(data -> !data.tellsWhoItIs())
-                        .isPresent();
     }
 
     /// Returns the peer URL of the plan's own new member: the one added last up to this step, or else the first to be

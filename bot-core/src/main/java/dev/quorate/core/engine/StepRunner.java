@@ -1,11 +1,14 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Quorum;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.notice.SetAsideText;
+import dev.quorate.core.notice.StartText;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.Trials;
@@ -15,9 +18,10 @@ import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Verdict;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.HostPort;
 import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
-import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.Store;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Mark;
@@ -27,6 +31,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -59,6 +64,7 @@ final class StepRunner implements AutoCloseable {
     private final Clock clock;
     private final BooleanSupplier goingDown;
     private final Looks looks;
+    private final GatedStarts gate;
     private final ActionExecutor executor;
     private final TrialGate trials;
     private final HostLogRecorder hostLog;
@@ -71,7 +77,7 @@ final class StepRunner implements AutoCloseable {
     private Optional<Polling> unready = Optional.empty();
 
     StepRunner(
-            Plan plan, RunId run, Watched cluster, Ledger ledger, Spool spool, Clock clock, BooleanSupplier goingDown) {
+            Plan plan, RunId run, Watched cluster, Ledger ledger, Store store, Clock clock, BooleanSupplier goingDown) {
         this.plan = plan;
         this.run = run;
         this.ledger = ledger;
@@ -83,9 +89,12 @@ final class StepRunner implements AutoCloseable {
                 new DetailedLook(cluster, clock),
                 new Writes(cluster.etcd()),
                 clock);
-        this.executor = new ActionExecutor(cluster);
+        var past = new FurthestSeen(store.sightings(), ledger.lineages());
+        this.gate =
+                new GatedStarts(plan, looks, seen -> past.recall(seen, cluster.inventory()), clock, this::isHeldBack);
+        this.executor = new ActionExecutor(cluster, gate);
         this.trials = new TrialGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
-        this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, spool);
+        this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, store.spool());
         this.halts = new Halts(run, ledger, new DetailedLook(cluster, clock));
         this.comeback = new Comeback(clock, how -> tell(ledger.progress(run).mark(), how));
         this.reboots = new Reboots(plan, run, ledger, looks, executor, clock);
@@ -112,6 +121,10 @@ final class StepRunner implements AutoCloseable {
     }
 
     private boolean change(Progress progress, StepAttempt attempt, ClusterState seen) throws InterruptedException {
+        if (attempt.undoesRestore() && attempt.hasRestoreServed(looks.withAllData(looks.atAll()))) {
+            return halts.cannotUndo("The restored cluster has had a leader, so clients may have written to it. An undo"
+                    + " would take those writes away, and I do not go on with it.");
+        }
         var objection = attempt.objection(seen);
         if (objection.isPresent()) {
             return reboots.movesLeadAgain(progress, seen)
@@ -350,9 +363,35 @@ final class StepRunner implements AutoCloseable {
         if (!ledger.begin(run, new RunEvent.Intended(mark))) {
             return true;
         }
-        var actions = attempt.actions(attempt.startsAgain() ? looks.atData(seen) : seen);
+        var actions = attempt.actions(seen);
         looks.willAct(actions);
-        var acted = executor.on(actions, seen, plan.focus(), deadline, saving(mark, seen));
+        return switch (executor.on(mark, actions, seen, plan.focus(), deadline, saving(mark, seen))) {
+            case ActionExecutor.Sent(var acted) -> record(attempt, acted, extent);
+            case ActionExecutor.Barred barred -> barred(attempt, barred);
+        };
+    }
+
+    /// An undo ends without its start, so that the run can end and another plan can help. The last message says so.
+    private boolean barred(StepAttempt attempt, ActionExecutor.Barred barred) throws InterruptedException {
+        var mark = attempt.mark();
+        var why = StartText.halted(barred.host(), barred.verdict());
+        hostLog.end(mark);
+        var seen = looks.again();
+        var isMissing = barred.verdict() instanceof StartVerdict.Unknown;
+        if (isMissing && isHeldBack()) {
+            return go(new RunEvent.NotDone(mark, why));
+        }
+        if (mark.isBack()
+                && attempt.actions().getLast().equals(barred.action())
+                && seen.unit(barred.host()).isPresent()) {
+            return verified(mark, StartText.skipped(barred.host()), seen, false);
+        }
+        return isMissing && waitsForReturn(seen) ? notDone(mark, why) : go(new RunEvent.Failed(mark, why, false));
+    }
+
+    private boolean record(StepAttempt attempt, HostPort.Acted acted, Optional<String> extent)
+            throws InterruptedException {
+        var mark = attempt.mark();
         acted.view().ifPresent(looks::actedAndSaw);
         hostLog.flush(mark);
         return switch (acted.outcome()) {
@@ -388,6 +427,10 @@ final class StepRunner implements AutoCloseable {
         return (progress.touched() || mark.isBack())
                 ? go(new RunEvent.Failed(mark, why, false))
                 : halts.close("Nothing was changed: " + why + ". Ask again for a new plan.");
+    }
+
+    Map<Address, StartVerdict> leftStopped(Progress progress, ClusterState seen) {
+        return gate.leftStopped(progress, seen);
     }
 
     /// Asks a person what to do about the step that has failed.

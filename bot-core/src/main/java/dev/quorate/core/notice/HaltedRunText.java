@@ -4,17 +4,22 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.run.Progress;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Describes in a sentence or two the state that a halted run leaves behind.
 public final class HaltedRunText {
     private static final int MOST_NAMED = 3;
+    private static final String ALL_UNDONE = "All changes were undone.";
 
     private HaltedRunText() {}
 
@@ -119,6 +124,17 @@ public final class HaltedRunText {
                 + (kept(progress).isEmpty() ? "" : " First ask `health`." + StoppedHostsText.words(progress));
     }
 
+    /// Like `afterAbort`, where the undo could not start etcd again on these hosts.
+    public static String afterAbort(Progress progress, Set<Address> stopped) {
+        if (stopped.isEmpty()) {
+            return afterAbort(progress);
+        }
+        var hosts = stopped.stream().map(Address::value).collect(Collectors.joining(" and "));
+        var rest = afterAbort(progress);
+        return "etcd stays stopped on " + hosts + ". "
+                + (rest.equals(ALL_UNDONE) ? "The other changes were undone." : rest);
+    }
+
     /// Describes the state after every reversible step was either undone or deliberately left in place.
     public static String afterAbort(Progress progress) {
         if (progress.request().plan().isLastComparison(progress.mark().step())) {
@@ -138,7 +154,7 @@ public final class HaltedRunText {
             return "The backup is restored. It lacks any writes made while the member ran alone.";
         }
         return kept.isEmpty()
-                ? "All changes were undone."
+                ? ALL_UNDONE
                 : (LoneMemberText.of(progress) + notUndone(progress) + passed(progress) + taken(progress)).strip();
     }
 
@@ -173,9 +189,18 @@ public final class HaltedRunText {
                 + (progress.left().isEmpty() ? "" : " Not undone: " + titles(progress, left(progress)) + ".");
     }
 
-    /// Describes data that hosts have and the cluster lacks, in whole sentences with a leading space each.
-    public static String ofData(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear health ? ofData(new Copies(seen, health)) : "";
+    /// Describes data that hosts have and the cluster lacks, and why etcd stays `stopped` on others, in whole sentences
+    /// with a leading space each.
+    public static String ofData(ClusterState seen, Map<Address, StartVerdict> stopped) {
+        var copies = seen.health() instanceof ClusterHealth.Clear health
+                ? Optional.of(new Copies(seen, health))
+                : Optional.<Copies>empty();
+        var unique = copies.map(Copies::unique).orElse(List.of());
+        return stopped.entrySet().stream()
+                        .filter(host -> !unique.contains(host.getKey()))
+                        .map(host -> StartText.afterAbort(host.getKey(), host.getValue()))
+                        .collect(Collectors.joining())
+                + copies.map(HaltedRunText::ofData).orElse("");
     }
 
     private static String ofData(Copies copies) {

@@ -41,13 +41,24 @@ public record DatabaseLook(ClusterReader cluster) {
     /// Prepares the look for planning.
     public ClusterState before(Runbook runbook, ClusterState seen) throws InterruptedException {
         if (!runbook.details().contains(Detail.DATABASES) && !runbook.details().contains(Detail.USAGE)) {
-            return seen;
+            return runbook.touchesMembers() ? withClusterVersion(seen) : seen;
         }
         var sampled = sampled(seen);
         return source(sampled)
                 .filter(one -> runbook.details().contains(Detail.USAGE) && one.fileBytes() <= LARGEST_FOR_A_PLAN)
                 .map(one -> withUsage(one, FOR_A_PLAN))
                 .orElse(sampled);
+    }
+
+    /// While a member is down, only the cluster's version shows whether an upgrade is under way.
+    private ClusterState withClusterVersion(ClusterState seen) {
+        var isWhole = seen.health() instanceof ClusterHealth.Clear health
+                && health.members().stream().allMatch(health::healthy);
+        return seen.answered().stream()
+                .filter(view -> !isWhole && view.status().version().generation() == Generation.V3)
+                .max(Comparator.comparingLong(view -> view.status().appliedIndex()))
+                .map(view -> with(seen, List.of(Map.entry(view.endpoint(), vitals(view, seen)))))
+                .orElse(seen);
     }
 
     /// Adds what fills the database, unless a snapshot would be in the way of a run or a defragmentation.

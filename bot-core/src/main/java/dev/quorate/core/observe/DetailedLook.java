@@ -19,6 +19,10 @@ public record DetailedLook(ClusterReader cluster, Clock clock) {
         return wanted.isEmpty() ? seen : with(wanted, focus, seen, Optional.of(writes));
     }
 
+    public ClusterState atAllLogs(ClusterState seen) throws InterruptedException {
+        return new StoredData(cluster, clock).forElection(seen);
+    }
+
     public ClusterState atData(HostFocus focus, ClusterState seen) {
         return new StoredData(cluster, clock).on(focus.address(), seen);
     }

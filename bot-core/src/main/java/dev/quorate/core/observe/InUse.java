@@ -16,8 +16,15 @@ import java.util.Optional;
 ///
 /// Without a quorum there is no cluster to ask afterwards, so all are read twice. If nothing has grown in between, the
 /// readings were all true at one moment and can be compared. If something has, there is a quorum after all.
-record InUse(HostReader hosts) {
+///
+/// - `forElection`: without a quorum, also reads members that answer, and reports where each log ends. An election
+///   goes by that, and neither a database nor a commit index shows it
+record InUse(HostReader hosts, boolean forElection) {
     private static final Duration READING = Duration.ofSeconds(20);
+
+    InUse(HostReader hosts) {
+        this(hosts, false);
+    }
 
     ClusterState in(ClusterState seen) throws InterruptedException {
         var silent = seen.hosts().stream()
@@ -49,13 +56,14 @@ record InUse(HostReader hosts) {
                         : Optional.empty());
     }
 
-    /// Without a quorum only the database is reported, because log ends then decide which member may continue.
-    private static ClusterState with(
+    /// A recovery chooses its survivor by the ends of logs at rest, so without a quorum it gets only the database.
+    private ClusterState with(
             ClusterState seen, Address host, Optional<LogRead.Read> first, Optional<LogRead.Read> second) {
         if (first.isEmpty() || second.isEmpty()) {
             return seen;
         }
-        var end = Optional.of(second.get().end()).filter(_ -> seen.health() instanceof ClusterHealth.Clear);
+        var end = Optional.of(second.get().end())
+                .filter(_ -> forElection || seen.health() instanceof ClusterHealth.Clear);
         var database =
                 second.get().database().map(stored -> hasGrown(first.get(), second.get()) ? stored.grown() : stored);
         return StoredData.changed(seen, host, data -> data.with(end, database));
@@ -67,12 +75,13 @@ record InUse(HostReader hosts) {
                         > first.database().map(DatabaseEnd::revision).orElse(Long.MAX_VALUE);
     }
 
-    private static boolean isSilent(Address host, ClusterState seen) {
+    private boolean isSilent(Address host, ClusterState seen) {
         return seen.unit(host).filter(HostView.UnitFacts::running).isPresent()
                 && data(host, seen)
                         .filter(data -> data.end().isEmpty() && data.database().isEmpty() && !data.damaged())
                         .flatMap(HostView.DataDirectory::wal)
-                        .filter(log -> seen.answeringAs(log.member()).isEmpty())
+                        .filter(log -> seen.answeringAs(log.member()).isEmpty()
+                                || (forElection && seen.health() instanceof ClusterHealth.NoQuorum))
                         .isPresent();
     }
 

@@ -32,7 +32,16 @@ public record StoredData(ClusterReader cluster, Clock clock) {
 
     /// Adds the stored data of all hosts to the look.
     public ClusterState in(ClusterState seen) throws InterruptedException {
-        var read = new InUse(cluster.hosts()).in(new Logs(cluster.hosts()).in(seen));
+        return in(seen, new InUse(cluster.hosts()));
+    }
+
+    /// Like `in`. Without a quorum it also tells where the logs of running members end, which decides an election.
+    ClusterState forElection(ClusterState seen) throws InterruptedException {
+        return in(seen, new InUse(cluster.hosts(), true));
+    }
+
+    private ClusterState in(ClusterState seen, InUse running) throws InterruptedException {
+        var read = running.in(new Logs(cluster.hosts()).in(seen));
         var hosts = read.hosts().stream().map(HostView::address).toList();
         var compared = compared(hosts, read);
         return compared.beside(compared.hosts().stream()

@@ -308,7 +308,7 @@ public sealed interface Action {
     record Disable(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofBoot(host, unit);
+            return Effects.ofBoot(host, unit, new Lifecycle.LeftToKubelet());
         }
     }
 
@@ -316,7 +316,7 @@ public sealed interface Action {
     record Enable(Address host, String unit) implements OnHost {
         @Override
         public Effects effects() {
-            return Effects.ofBoot(host, unit);
+            return Effects.ofBoot(host, unit, new Lifecycle.HandedToKubelet());
         }
     }
 

@@ -6,8 +6,10 @@ import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Stray;
 import java.util.Set;
+
 /// A check of the plans that repair a host and start its member from the data that it has.
 
 public sealed interface CureCheck extends Check {
@@ -114,14 +116,13 @@ public sealed interface CureCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            return new StartSafety(seen, host, cluster, voters)
-                    .danger()
-                    .map(danger -> danger.lasts()
-                            ? Verdict.never(
-                                    danger.why() + " End this run with `abort`. " + Looking.clause(danger.instead()))
-                            : Verdict.not(Looking.clause(danger.why())))
-                    .orElseGet(
-                            () -> Verdict.holds("the data on " + host + " is its member's, and a start loses nothing"));
+            return switch (new StartSafety(seen, host, cluster, voters).verdict()) {
+                case StartVerdict.Safe _, StartVerdict.Final _ ->
+                    Verdict.holds("the data on " + host + " is its member's, and a start loses nothing");
+                case StartVerdict.Unsafe(_, var why, var instead) ->
+                    Verdict.never(why + " End this run with `abort`. " + Looking.clause(instead));
+                case StartVerdict.Unknown(var why, _) -> Verdict.not(Looking.clause(why));
+            };
         }
     }
 }

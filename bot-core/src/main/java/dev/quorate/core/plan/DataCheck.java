@@ -4,8 +4,8 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataComparison;
-import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.MemberId;
@@ -79,26 +79,22 @@ public sealed interface DataCheck extends Check {
 
         @Override
         public Verdict on(ClusterState seen) {
-            var own = extent(seen, host);
+            var own = stored(seen, host);
             if (own.isEmpty()) {
                 return unread(host);
             }
             for (var other : others) {
-                var found = extent(seen, other);
+                var found = stored(seen, other);
                 if (found.isEmpty() && !isDamaged(seen, other)) {
                     return unread(other);
                 }
-                if (found.filter(more -> more.isFurtherThan(own.get())).isPresent()) {
+                if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
                     return Verdict.never(other + " holds more than " + host + ": "
                             + found.get().words() + ", against " + own.get().words()
                             + ". If `health` then shows no quorum, ask `recover cluster from " + other + "`");
                 }
             }
             return Verdict.holds("no other host holds more than " + host);
-        }
-
-        private static Optional<DataExtent> extent(ClusterState seen, Address host) {
-            return seen.facts(host).flatMap(HostView.Facts::data).flatMap(DataExtent::of);
         }
     }
 
@@ -125,7 +121,9 @@ public sealed interface DataCheck extends Check {
                 if (end(seen, host).isEmpty() || end(seen, other).isEmpty()) {
                     return unread(end(seen, host).isEmpty() ? host : other);
                 }
-                if (end(seen, host).get().isOverruledBy(end(seen, other).get())) {
+                if (stored(seen, other)
+                        .orElseThrow()
+                        .overrules(stored(seen, host).orElseThrow())) {
                     return Verdict.never(other + " has less data than " + host
                             + " and a later term, so it would be elected and overwrite that data. Start nothing. End"
                             + " this run with `abort`, and ask `recover cluster from "
@@ -265,6 +263,10 @@ public sealed interface DataCheck extends Check {
                 .flatMap(HostView.Facts::data)
                 .filter(HostView.DataDirectory::damaged)
                 .isPresent();
+    }
+
+    private static Optional<Copy> stored(ClusterState seen, Address host) {
+        return seen.facts(host).flatMap(HostView.Facts::data).flatMap(data -> Copy.of(data, seen.lineage()));
     }
 
     private static Optional<LogEnd> end(ClusterState seen, Address host) {

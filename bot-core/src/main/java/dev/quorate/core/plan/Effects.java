@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import java.util.List;
@@ -66,8 +67,11 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
         /// Starts a member again that an earlier step has stopped.
         record Resumed() implements Lifecycle {}
 
-        /// Gives kubelet the manifest or takes it away. A running kubelet then starts or ends the pod.
+        /// Takes the manifest away from kubelet. A running kubelet then ends the pod.
         record LeftToKubelet() implements Lifecycle {}
+
+        /// Gives kubelet the manifest. A running kubelet then starts the pod.
+        record HandedToKubelet() implements Lifecycle {}
     }
 
     /// A part of the cluster's state that an action changes.
@@ -136,13 +140,13 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
     }
 
     /// The effects of changing what a boot starts. For a static pod that means moving its manifest.
-    static Effects ofBoot(Address host, String unit) {
+    static Effects ofBoot(Address host, String unit, Lifecycle ofPod) {
         return Container.isKubelet(unit)
                 ? ofUnit(
                         host,
                         new Change.None(),
                         Pace.PROMPT,
-                        new Lifecycle.LeftToKubelet(),
+                        ofPod,
                         new Probe.Directory(host, folderOf(Container.MANIFEST)),
                         new Probe.Directory(host, folderOf(Container.PARKED)))
                 : ofFiles(host, Pace.PROMPT, new Probe.Directory(host, "/etc/systemd/system"), new Probe.Reload(host));
@@ -177,6 +181,28 @@ public record Effects(Change quorum, Via via, Pace pace, Lifecycle etcd, Set<Fac
 
     public boolean resumes() {
         return etcd instanceof Lifecycle.Resumed;
+    }
+
+    /// Whether the action asks systemd to start the unit.
+    public boolean runsUnit() {
+        return starts().isPresent() || resumes();
+    }
+
+    /// Whether the action can start etcd, so that the gate must be asked before it.
+    public boolean mayStartEtcd() {
+        return switch (etcd) {
+            case Lifecycle.Started _, Lifecycle.Resumed _, Lifecycle.HandedToKubelet _ -> true;
+            case Lifecycle.Untouched _, Lifecycle.Stopped _, Lifecycle.LeftToKubelet _ -> false;
+        };
+    }
+
+    /// Whether it would start etcd on a host whose unit is in this state. A static pod needs both a running kubelet and
+    /// its manifest.
+    public boolean startsEtcdOf(HostView.UnitFacts unit) {
+        return !unit.running()
+                && (etcd instanceof Lifecycle.HandedToKubelet
+                        ? unit.awaitsManifest()
+                        : runsUnit() && (!unit.isPod() || unit.startsAtBoot()));
     }
 
     /// Whether the endpoints have nothing new to report afterwards.

@@ -47,6 +47,9 @@ public record Plan(
     /// A remark that begins like this is shown and not hashed: it tells of the bot's snapshots, and not of what runs.
     public static final String PROVEN = "Last proven restore: ";
 
+    /// A remark that begins like this announces that the cluster's version changes for good.
+    public static final String FINAL_UPGRADE = "WARNING: This plan ends an upgrade. ";
+
     public Plan {
         remarks = List.copyOf(remarks);
         focus = List.copyOf(focus);
@@ -87,6 +90,14 @@ public record Plan(
     /// Whether the plan restores a snapshot into a new cluster. `clusterId` is then the id of the new cluster.
     public boolean makesItAnew() {
         return steps.stream().anyMatch(step -> step.effects().explains().contains(new Effects.Fact.Identity()));
+    }
+
+    /// Whether the card says that a start makes an upgrade final. A restart says so by its point of no return.
+    public boolean finishesUpgrade() {
+        return remarks.stream().anyMatch(remark -> remark.startsWith(FINAL_UPGRADE))
+                || steps.stream()
+                        .anyMatch(step ->
+                                step.effects().runsUnit() && step.pointOfNoReturn() && step.risk() == Risk.DESTRUCTIVE);
     }
 
     /// Returns the actions of one kind in the order of the steps, for texts that quote their parameters.

@@ -1,5 +1,10 @@
 package dev.quorate.core.plan;
 
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionStep;
+import java.util.Collections;
+import java.util.List;
+
 /// One step of a plan, as data.
 ///
 /// - `target`: the host or member it works on, for cards
@@ -23,6 +28,13 @@ public record Step(
     /// Returns a copy that is a point of no return: once it is done, no step up to this one is undone.
     public Step sealing(String why) {
         return new Step(title, risk, target, before, action, after, new Undo.Impossible(why), waitSeconds);
+    }
+
+    /// Returns this start as the one that ends an upgrade to `version`.
+    public Step finishingUpgrade(Version version) {
+        var why = "the cluster is then on etcd " + VersionStep.line(version) + ", and the old version no longer starts";
+        var atLeast = Collections.max(List.of(risk, Risk.DESTRUCTIVE));
+        return new Step(title, atLeast, target, before, action, after, new Undo.Impossible(why), waitSeconds);
     }
 
     /// Whether the step has to wait for the transfer of a database.

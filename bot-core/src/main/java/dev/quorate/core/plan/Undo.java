@@ -1,8 +1,6 @@
 package dev.quorate.core.plan;
 
-import dev.quorate.core.cluster.ClusterHealth;
-import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Address;
 import java.util.List;
 
 /// How to undo a step.
@@ -14,20 +12,19 @@ public sealed interface Undo {
         public By {
             actions = List.copyOf(actions);
         }
+    }
 
-        /// Returns the actions for the cluster's current state. A member is not started if it has more data than
-        /// the cluster or its data cannot be read, because the others would overwrite it. Its unit is unmasked
-        /// and stays stopped.
-        public List<Action> actionsIn(ClusterState seen) {
-            return seen.health() instanceof ClusterHealth.Clear health
-                    ? actions.stream()
-                            .map(action -> action.as(Action.UnmaskAndStart.class)
-                                    .filter(start -> !new Copies(seen, health).mayStart(start.host()))
-                                    .<Action>map(start -> new Action.UnmaskAndReload(start.host(), start.unit()))
-                                    .orElse(action))
-                            .toList()
-                    : actions;
-        }
+    /// Returns the hosts on which this undo is meant to start etcd again. A kubelet that is started after its manifest
+    /// was taken away runs only the node's other pods.
+    default List<Address> restarts() {
+        return this instanceof By(_, var actions, _)
+                        && actions.stream()
+                                .noneMatch(action -> action.effects().etcd() instanceof Effects.Lifecycle.LeftToKubelet)
+                ? actions.stream()
+                        .filter(action -> action.effects().mayStartEtcd())
+                        .flatMap(action -> action.effects().host().stream())
+                        .toList()
+                : List.of();
     }
 
     /// There is no way back: this step is a point of no return.

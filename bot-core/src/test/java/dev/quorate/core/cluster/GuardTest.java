@@ -219,11 +219,11 @@ class GuardTest {
     }
 
     @Test
-    void mixed_minor_versions_are_an_upgrade_and_stop_every_change() {
+    void a_member_may_join_in_the_middle_of_an_upgrade() {
         assertThat(verdict(
                         new Change.AddLearner(NEW),
                         Scene.of(3).version(2, "3.5.30").clear()))
-                .isEqualTo("UPGRADE");
+                .isEqualTo("ok");
         assertThat(verdict(
                         new Change.AddLearner(NEW),
                         Scene.of(3).version(2, "3.4.45").clear()))

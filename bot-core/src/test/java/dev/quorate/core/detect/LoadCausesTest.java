@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.question.Diagnose;
@@ -36,6 +37,8 @@ final class LoadCausesTest {
         assertThat(sample.values().keySet().stream().map(Metrics.Series::metric))
                 .containsAll(EnumSet.complementOf(EnumSet.of(Metric.SEND_FAILURES)));
         assertThat(sample.of(Metric.QUOTA)).contains(2L << 30);
+        assertThat(sample.of(Metric.CLUSTER_VERSION))
+                .contains((long) Version.parse(version).orElseThrow().minor());
         assertThat(sample.timesOf(Metric.WAL_FSYNC).slowerThan(Duration.ofSeconds(1)))
                 .isBetween(2L, 5L);
     }

@@ -18,6 +18,7 @@ import dev.quorate.core.port.Outcome;
 import dev.quorate.core.port.SnapshotReader;
 import dev.quorate.core.rehearsal.SettableClock;
 import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Mark;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,7 @@ final class ElectionTimeoutTest {
 
     /// A shorter deadline would turn etcd's refusal into an unknown outcome.
     @Test
-    void a_change_of_members_waits_for_longer_than_etcd_does() {
+    void a_change_of_members_waits_for_longer_than_etcd_does() throws InterruptedException {
         assertThat(deadline(Scene.of(3))).isEqualTo(Duration.ofSeconds(8));
         assertThat(deadline(Scene.of(3).host(2, host -> host.environment.put(VARIABLE, "5000"))))
                 .isEqualTo(Duration.ofSeconds(16));
@@ -67,11 +68,13 @@ final class ElectionTimeoutTest {
         return ElectionTimeout.on(scene.state().hosts()).time();
     }
 
-    private static Duration deadline(Scene scene) {
+    private static Duration deadline(Scene scene) throws InterruptedException {
         var cluster = new SimulatedCluster(Scene.NAME, 3, new SettableClock(Scene.AT));
         var etcd = new Waiting();
-        var executor = new ActionExecutor(new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster));
+        var executor = new ActionExecutor(
+                new Watched(cluster.inventory(List.of("console:ops")), etcd, cluster), (_, _, _) -> Optional.empty());
         executor.on(
+                Mark.forward(1),
                 List.of(new Action.RemoveMember(Scene.id(3))),
                 scene.state(),
                 List.of(),

@@ -22,7 +22,7 @@ final class LineagesTest {
     private static final List<Address> HOSTS = List.of(Scene.address(1));
 
     private static PastRun done(Kind kind, ClusterId id) {
-        return new PastRun(kind, id, Optional.empty(), RunState.DONE, true, true, 0, HOSTS, Scene.AT);
+        return new PastRun(kind, id, Optional.empty(), Optional.empty(), RunState.DONE, true, true, 0, HOSTS, Scene.AT);
     }
 
     private static Lineage of(Optional<ClusterId> pinned, PastRun... runs) {
@@ -50,7 +50,16 @@ final class LineagesTest {
     @Test
     void a_restore_that_was_cut_off_gives_nothing_up_and_its_revision_and_its_hosts_count() {
         var cut = new PastRun(
-                Kind.RESTORE, RESTORED, Optional.of(FIRST), RunState.FAILED, true, false, 77, HOSTS, Scene.AT);
+                Kind.RESTORE,
+                RESTORED,
+                Optional.of(FIRST),
+                Optional.empty(),
+                RunState.FAILED,
+                true,
+                false,
+                77,
+                HOSTS,
+                Scene.AT);
 
         var lineage = of(Optional.empty(), cut);
 
@@ -66,7 +75,16 @@ final class LineagesTest {
     void a_restore_connects_its_id_with_a_pinned_one_that_no_plan_has() {
         var token = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST)).token("quorate-1");
         var restore = new PastRun(
-                Kind.RESTORE, RESTORED, Lineage.replacedWith(token), RunState.DONE, true, true, 0, HOSTS, Scene.AT);
+                Kind.RESTORE,
+                RESTORED,
+                Lineage.replacedWith(token),
+                Optional.empty(),
+                RunState.DONE,
+                true,
+                true,
+                0,
+                HOSTS,
+                Scene.AT);
 
         var lineage = of(Optional.of(BY_HAND), done(Kind.ORDINARY, FIRST), restore);
 

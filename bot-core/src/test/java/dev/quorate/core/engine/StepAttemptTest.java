@@ -33,13 +33,6 @@ final class StepAttemptTest {
                 .isPresent();
     }
 
-    /// A person may have chosen to continue although the member's data could not be restored.
-    @Test
-    void etcd_is_not_started_where_its_data_is_gone() {
-        assertThat(release.objection(fenced().host(2, SceneHost::wiped).state()))
-                .contains("etcd on 10.0.1.2 has no log to start with");
-    }
-
     /// A plan may promote a learner that somebody else has added.
     @Test
     void the_learner_that_a_plan_promotes_is_its_own() {

@@ -62,8 +62,8 @@ record Restart(PlanContext now, Member member, EtcdHost place) {
         return doubts;
     }
 
-    /// `ends` is the minor version that the whole cluster has for good once this member has started, if it does.
-    List<Step> steps(Optional<String> ends) {
+    /// `ends` is whether the whole cluster has the new minor version for good once this member has started.
+    List<Step> steps(boolean ends) {
         var at = place.address();
         var unit = place.unit().name();
         var version = step().map(known -> known.to().toString()).orElse("");
@@ -83,10 +83,10 @@ record Restart(PlanContext now, Member member, EtcdHost place) {
                 stop,
                 HostSteps.unmaskUnchanged(place, new Check.Anything(), Risk.CHANGING)
                         .forGood(),
-                ends.map(line -> start(now, member, place, Risk.DESTRUCTIVE)
-                                .sealing("the cluster is then on etcd " + line
-                                        + ", and the old version no longer starts"))
-                        .orElseGet(() -> start(now, member, place, Risk.CHANGING)),
+                ends
+                        ? start(now, member, place)
+                                .finishingUpgrade(step().orElseThrow().to())
+                        : start(now, member, place),
                 VerifySteps.that(
                         now.ask(),
                         "Wait until " + at + " has caught up",
@@ -94,13 +94,13 @@ record Restart(PlanContext now, Member member, EtcdHost place) {
                         START_SECONDS));
     }
 
-    static Step start(PlanContext now, Member member, EtcdHost place, Risk risk) {
+    static Step start(PlanContext now, Member member, EtcdHost place) {
         var at = place.address();
         var unit = place.unit().name();
         var url = member.peerUrls().getFirst();
         return new Step(
                 "Start " + unit + " on " + at,
-                risk,
+                Risk.CHANGING,
                 at.value(),
                 new HostCheck.HoldsLog(
                         at,

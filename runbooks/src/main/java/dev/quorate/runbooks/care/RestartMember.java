@@ -118,7 +118,9 @@ public final class RestartMember implements Runbook {
         var upgrade = new Upgrade(now, List.of(restart));
         var ends = upgrade.endsWith(restart);
         var steps = new ArrayList<Step>();
-        ends.ifPresent(_ -> steps.add(now.backup()));
+        if (ends) {
+            steps.add(now.backup());
+        }
         if (now.mayLead(member) && now.generation() == Generation.V3) {
             steps.add(now.moveLeaderFrom(member));
         }
@@ -159,7 +161,7 @@ public final class RestartMember implements Runbook {
         steps.add(HostSteps.unmaskUnchanged(
                         place, new DataCheck.DownWithoutMore(member.id(), place.address()), Risk.CHANGING)
                 .forGood());
-        steps.add(Restart.start(now, member, place, Risk.CHANGING));
+        steps.add(Restart.start(now, member, place));
         return steps;
     }
 }

@@ -1,16 +1,21 @@
 package dev.quorate.runbooks.care;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.DroppedFlags;
 import dev.quorate.core.cluster.EtcdCommand;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
 import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.cluster.VersionStep.Kind;
+import dev.quorate.core.detect.StartGate;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -53,21 +58,22 @@ record Upgrade(PlanContext now, List<Restart> restarts) {
         return minor().isPresent();
     }
 
-    /// Returns the new minor version if this restart is the one after which no member runs the old one.
-    Optional<String> endsWith(Restart restart) {
-        return last().filter(restart::equals).flatMap(Restart::step).map(step -> VersionStep.line(step.to()));
+    /// Whether no member runs the old minor version after this restart.
+    boolean endsWith(Restart restart) {
+        return last().equals(Optional.of(restart));
     }
 
     private Optional<Restart> last() {
-        var rising = restarts.stream()
-                .filter(one -> one.step()
-                        .filter(step -> step.kind() == Kind.NEXT_MINOR)
-                        .isPresent())
-                .toList();
-        var old = now.health().versions().stream()
-                .filter(now.version()::sameMinor)
-                .count();
-        return rising.isEmpty() || rising.size() < old ? Optional.empty() : Optional.of(rising.getLast());
+        var restarted = new HashSet<Address>();
+        for (var restart : restarts) {
+            var host = restart.place().address();
+            var start = StartRequest.toRejoin(host, now.seen()).after(restarted);
+            if (restart.step().isPresent() && StartGate.forecast(start, now.seen()) instanceof StartVerdict.Final) {
+                return Optional.of(restart);
+            }
+            restarted.add(host);
+        }
+        return Optional.empty();
     }
 
     /// A restart of all members must not end with two minor versions.

@@ -1,7 +1,7 @@
 package dev.quorate.runbooks.cure;
 
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.CureCheck;
@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Runbook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 /// Gives the data back to the user that the unit runs as, as after a copy or a start by root, and starts the member.
 
 public final class FixOwner implements Runbook {
@@ -77,7 +78,9 @@ public final class FixOwner implements Runbook {
         var remarks =
                 new ArrayList<>(List.of("Files in " + data + " belong to " + String.join(" and ", host.strangeOwners())
                         + ", and etcd runs as " + user + ". `abort` does not change the owner back."));
-        var danger = host.danger().filter(StartSafety.Danger::lasts);
+        var danger = host.startVerdict() instanceof StartVerdict.Unsafe unsafe
+                ? Optional.of(unsafe)
+                : Optional.<StartVerdict.Unsafe>empty();
         steps.addAll(danger.isPresent() ? List.of(host.release()) : host.compareAndStart());
         danger.ifPresent(found -> remarks.add(found.why() + " " + found.instead() + " This plan leaves etcd stopped."));
         return host.plan("fix owner on " + at, remarks, steps);

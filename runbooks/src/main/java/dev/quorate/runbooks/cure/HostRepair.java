@@ -10,11 +10,13 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.Whereabouts;
+import dev.quorate.core.detect.StartGate;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -36,8 +38,8 @@ import dev.quorate.runbooks.steps.HostGuards;
 import dev.quorate.runbooks.steps.HostSteps;
 import dev.quorate.runbooks.steps.HostWarnings;
 import dev.quorate.runbooks.steps.Leftovers;
-import dev.quorate.runbooks.steps.ManifestCopies;
 import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.VerifySteps;
 import java.util.ArrayList;
@@ -47,6 +49,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 /// A member's host that is to be repaired so that its etcd starts from the data that it has, with or without a quorum.
 ///
 /// - `members`: without a quorum, those whose etcd runs count as healthy, because they vote as soon as there are enough
@@ -63,7 +66,7 @@ record HostRepair(
     /// Finds the host that X names, and makes the plan if the host can be worked on. `verb` is as in "start etcd".
     static Planned of(Ask ask, ClusterState seen, String verb, Function<HostRepair, Planned> plan) {
         var refusals = new Refusals("I did not plan to " + verb + " on " + ask.target("X") + ".");
-        return ManifestCopies.on(
+        return Plans.reviewed(
                 seen,
                 switch (seen.health()) {
                     case ClusterHealth.Blind _ ->
@@ -269,8 +272,9 @@ record HostRepair(
                         "Ask `mount disk on " + at() + "`."));
     }
 
-    Optional<StartSafety.Danger> danger() {
-        return new StartSafety(seen, at(), cluster, members.quorum().voters()).danger();
+    StartVerdict startVerdict() {
+        return StartGate.verdict(
+                StartRequest.toRejoin(at(), cluster, members.quorum().voters()), seen);
     }
 
     /// An undo leaves etcd stopped, because its data has not been compared.

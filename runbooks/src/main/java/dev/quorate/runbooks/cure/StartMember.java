@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.cure;
 
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
@@ -10,6 +11,7 @@ import dev.quorate.core.plan.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /// Starts a member that is stopped, or that systemd has given up. Unlike `restart member` it stops no running member,
 /// so it also works without a quorum.
 
@@ -40,7 +42,7 @@ public final class StartMember implements Runbook {
                 host -> running(host)
                         .or(host::unmounted)
                         .or(() -> owner(host))
-                        .or(() -> host.danger().map(danger -> host.refusals().no(danger.why(), danger.instead())))
+                        .or(() -> barred(host))
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> host.plan("start member " + host.at(), List.of(), steps(host))));
     }
@@ -54,6 +56,15 @@ public final class StartMember implements Runbook {
                                 host.serves()
                                         ? "To restart it, ask `restart member " + at + "`."
                                         : "Ask `diagnose " + at + "` to see why it does not serve."));
+    }
+
+    private static Optional<Refusal> barred(HostRepair host) {
+        return switch (host.startVerdict()) {
+            case StartVerdict.Safe _, StartVerdict.Final _ -> Optional.empty();
+            case StartVerdict.Unsafe unsafe -> Optional.of(host.refusals().forStart(unsafe));
+            case StartVerdict.Unknown(var why, var instead) ->
+                Optional.of(host.refusals().no(why, instead));
+        };
     }
 
     private static Optional<Refusal> owner(HostRepair host) {

@@ -1,8 +1,10 @@
 package dev.quorate.runbooks.move;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -66,6 +68,10 @@ public final class MoveMember implements Runbook {
 
     private static Planned planFor(PlanContext now, Member old, Address address) {
         var refusals = new Refusals("I did not plan to move " + old.where() + " to " + address + ".");
+        var upgrade = Guard.duringUpgrade(new Change.RemoveMember(old.id()), now.health());
+        if (upgrade.isPresent()) {
+            return refusals.no(upgrade.get().why(), upgrade.get().instead());
+        }
         if (!now.health().healthy(old) || old.learner()) {
             return old.learner()
                     ? refusals.no(

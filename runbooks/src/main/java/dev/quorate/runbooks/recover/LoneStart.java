@@ -175,12 +175,12 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
         return steps;
     }
 
-    /// Whether the chosen member may have been elected by members that cannot follow its log. If it were stopped
-    /// first, they would begin to serve their incomplete data.
+    /// Whether the chosen member may be what keeps the others from serving less data. They cannot follow its log, or it
+    /// tells those without data that their ids are taken. If it were stopped first, they could form a majority.
     private boolean blocksTheOthers() {
         return cluster.seen().health() instanceof ClusterHealth.NoQuorum
                 && chosen.place().unit().running()
-                && cluster.isOutvoted(cluster.survivors());
+                && others().stream().anyMatch(place -> !place.unit().stopped());
     }
 
     /// A follower learns of a commit after the client does, so the uncommitted end of its log may hold acknowledged

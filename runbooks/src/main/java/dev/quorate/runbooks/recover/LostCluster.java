@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataExtent;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
@@ -112,11 +113,12 @@ public record LostCluster(ClusterState seen) {
     }
 
     private boolean givesWay(ClusterId id, ClusterId rival, List<Survivor> all) {
-        if (rival.equals(id) || isEmpty(rival, all)) {
+        if (rival.equals(id)) {
             return false;
         }
-        return isEmpty(id, all)
-                || seen.lineage().supersedes(rival, id)
+        var isOutdated = under(id, all)
+                .allMatch(one -> under(rival, all).anyMatch(other -> one.isOutdatedBy(other, seen.lineage())));
+        return isOutdated
                 || (seen.health() instanceof ClusterHealth.Clear health
                         && health.id().equals(id)
                         && hasUniqueData(rival, health, all));
@@ -124,32 +126,22 @@ public record LostCluster(ClusterState seen) {
 
     private boolean hasUniqueData(ClusterId id, ClusterHealth.Clear health, List<Survivor> all) {
         var unique = new Copies(seen, health).unique();
-        return all.stream()
-                .anyMatch(one -> one.log().cluster().equals(id)
-                        && unique.contains(one.place().address()));
+        return under(id, all).anyMatch(one -> unique.contains(one.place().address()));
     }
 
-    private static boolean isEmpty(ClusterId id, List<Survivor> all) {
-        return all.stream().filter(one -> one.log().cluster().equals(id)).allMatch(Survivor::isEmpty);
+    private static Stream<Survivor> under(ClusterId id, List<Survivor> all) {
+        return all.stream().filter(one -> one.log().cluster().equals(id));
     }
 
-    /// Returns the hosts that hold a log, of whichever cluster id. A log belongs to a retired member if its host has no
-    /// endpoint and does not start etcd at boot.
+    /// Returns the hosts that hold a log, of whichever cluster id, without those that have retired.
     List<Survivor> holders() {
-        return seen.hosts().stream()
+        var all = seen.hosts().stream()
                 .filter(HostView.Reached.class::isInstance)
                 .map(HostView.Reached.class::cast)
                 .flatMap(host -> Survivor.on(host, seen).stream())
-                .filter(one -> isEndpoint(one.place().address())
-                        || one.place().unit().startsAtBoot()
-                        || one.place().unit().running())
-                .sorted(Survivor.FURTHEST_FIRST)
+                .filter(one -> !seen.isRetired(one.place().address()))
                 .toList();
-    }
-
-    private boolean isEndpoint(Address address) {
-        return seen.endpoints().stream()
-                .anyMatch(view -> view.endpoint().address().equals(address));
+        return Copy.furthestFirst(all, Survivor::copy);
     }
 
     /// Members' hosts on which nothing owns etcd.
@@ -205,7 +197,7 @@ public record LostCluster(ClusterState seen) {
         return together.stream()
                 .anyMatch(furthest -> together.stream().anyMatch(furthest::isOverruledBy)
                         || isMajority(together.stream()
-                                .filter(furthest::hasCommittedWhatIsMissingOn)
+                                .filter(one -> one.lacksCommittedOf(furthest))
                                 .toList()));
     }
 
@@ -215,7 +207,8 @@ public record LostCluster(ClusterState seen) {
                 .mapToLong(one -> one.extent().map(DataExtent::atMost).orElse(Long.MAX_VALUE))
                 .max()
                 .orElse(0);
-        return new KeptCopies(seen).warnings(most);
+        var id = goingOn.stream().map(one -> one.log().cluster()).findFirst();
+        return new KeptCopies(seen).warnings(Copy.atRevision(id, most, seen.lineage()));
     }
 
     /// Whether these survivors are a majority of the voters.

@@ -82,7 +82,7 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
     private List<Step> compareLogs(List<Survivor> first) {
         var furthest = first.getFirst();
         var lacking =
-                first.stream().filter(furthest::hasCommittedWhatIsMissingOn).toList();
+                first.stream().filter(one -> one.lacksCommittedOf(furthest)).toList();
         var running = Stream.concat(Stream.of(furthest), lacking.stream())
                 .filter(one -> one.end().isEmpty())
                 .map(Survivor::place)
@@ -124,7 +124,7 @@ record MajorityRestart(Ask ask, LostCluster cluster) {
     /// member has. They stay down until the others have a quorum.
     private List<EtcdHost> emptyMembersToStop(List<Survivor> survivors) {
         var whole = survivors.stream()
-                .filter(one -> survivors.stream().noneMatch(other -> other.hasCommittedWhatIsMissingOn(one)))
+                .filter(one -> survivors.stream().noneMatch(one::lacksCommittedOf))
                 .toList();
         return cluster.isMajority(whole)
                 ? List.of()

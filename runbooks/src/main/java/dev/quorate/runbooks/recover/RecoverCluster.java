@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Detail;
@@ -17,8 +18,9 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.Leftovers;
-import dev.quorate.runbooks.steps.ManifestCopies;
+import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
+import dev.quorate.runbooks.steps.StartReview;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,7 +53,7 @@ public final class RecoverCluster implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return ManifestCopies.on(seen, byHealth(ask, seen));
+        return Plans.reviewed(seen, byHealth(ask, seen));
     }
 
     private static Planned byHealth(Ask ask, ClusterState seen) {
@@ -182,9 +184,18 @@ public final class RecoverCluster implements Runbook {
         }
         var started =
                 whole.stream().filter(one -> !one.place().unit().stopped()).toList();
-        return cluster.isMajority(started)
-                ? alreadyStarted(started, cluster, refusals)
-                : new MajorityRestart(ask, cluster).plan(whole);
+        if (cluster.isMajority(started)) {
+            return alreadyStarted(started, cluster, refusals);
+        }
+        // A joint start claims to lose nothing. Where the gate doubts that, the lone start keeps each copy and names
+        // the loss.
+        var together = new MajorityRestart(ask, cluster).plan(whole);
+        return new StartReview(cluster.seen(), together)
+                        .objection()
+                        .filter(unsafe -> unsafe.reason() == StartVerdict.Reason.DATA)
+                        .isPresent()
+                ? alone(ask, cluster, refusals, chosen.get())
+                : together;
     }
 
     private static String withoutSurvivors(LostCluster cluster) {

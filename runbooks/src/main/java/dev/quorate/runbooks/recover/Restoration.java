@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
@@ -277,7 +278,8 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 .forEach(place -> remarks.add("WARNING: " + place.unit().name() + " on " + place.address() + " is "
                         + place.unit().enablement()
                         + ", so I cannot disable it. Do not reboot that host during the run."));
-        remarks.addAll(new KeptCopies(cluster.seen()).warnings(snapshot.revision()));
+        remarks.addAll(new KeptCopies(cluster.seen())
+                .warnings(Copy.of(snapshot, cluster.seen().lineage())));
         cluster.unreached()
                 .forEach(host -> remarks.add("WARNING: I cannot see the data on " + host.address()
                         + ". If it is only cut off by the network, it may still serve newer data than the snapshot."));
@@ -287,8 +289,8 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     }
 
     private String givenUp(Survivor one) {
-        var isLess = one.extent()
-                .filter(extent -> extent.atMost() < snapshot.revision())
+        var isLess = one.copy()
+                .filter(Copy.of(snapshot, cluster.seen().lineage())::isAheadOf)
                 .isPresent();
         return isLess
                 ? one.holds() + ", less than the snapshot. That data is moved aside."

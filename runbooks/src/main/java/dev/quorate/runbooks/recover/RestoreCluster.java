@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
@@ -15,7 +16,7 @@ import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.steps.ByHand;
-import dev.quorate.runbooks.steps.ManifestCopies;
+import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class RestoreCluster implements Runbook {
 
     @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return ManifestCopies.on(seen, byHealth(ask, seen));
+        return Plans.reviewed(seen, byHealth(ask, seen));
     }
 
     private static Planned byHealth(Ask ask, ClusterState seen) {
@@ -54,7 +55,7 @@ public final class RestoreCluster implements Runbook {
         return switch (seen.health()) {
             case ClusterHealth.Blind _ -> refusals.unclear(seen);
             case ClusterHealth.Clear health
-            when !new KeptCopies(seen).snapshotsBeyond(health.revision()).isEmpty() ->
+            when !new KeptCopies(seen).snapshotsAheadOf(Copy.of(health, seen)).isEmpty() ->
                 servesLess(new Copies(seen, health), refusals);
             case ClusterHealth.Clear health
             when !new Copies(seen, health).unique().isEmpty() -> lacksData(new Copies(seen, health), refusals);
@@ -80,7 +81,9 @@ public final class RestoreCluster implements Runbook {
     /// The members are healthy and hold less than a snapshot, as when all of them came back with empty disks.
     private static Refusal servesLess(Copies copies, Refusals refusals) {
         var revision = copies.cluster().revision();
-        var furthest = new KeptCopies(copies.seen()).snapshotsBeyond(revision).getFirst();
+        var furthest = new KeptCopies(copies.seen())
+                .snapshotsAheadOf(Copy.of(copies.cluster(), copies.seen()))
+                .getFirst();
         return refusals.no(
                 "The cluster has a quorum and serves revision " + revision + "; the snapshot of "
                         + copies.time(furthest.at()) + " has revision " + furthest.revision() + ".",
@@ -148,7 +151,7 @@ public final class RestoreCluster implements Runbook {
     private static List<String> warnings(Snapshot snapshot, ClusterState seen) {
         return Stream.concat(
                         new Doubts(snapshot, seen).remarks().stream(),
-                        new KeptCopies(seen).warnings(snapshot.revision()).stream())
+                        new KeptCopies(seen).warnings(Copy.of(snapshot, seen.lineage())).stream())
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
@@ -16,8 +17,6 @@ import java.util.List;
 /// The alarms in the databases of the members that go on. etcd raises them again at every start, even if they name a
 /// member that is gone, and refuses writes until they are cleared.
 record StoredAlarms(Ask ask, List<Survivor> goingOn) {
-    /// etcd's quota if none is set.
-    private static final long USUAL_QUOTA = 2L << 30;
 
     boolean isEmpty() {
         return alarms().isEmpty();
@@ -82,16 +81,6 @@ record StoredAlarms(Ask ask, List<Survivor> goingOn) {
     }
 
     static long quota(List<EtcdHost> places) {
-        return places.stream().mapToLong(StoredAlarms::quota).min().orElse(USUAL_QUOTA);
-    }
-
-    /// Zero means the usual quota, and a negative number none.
-    private static long quota(EtcdHost place) {
-        return place.unit()
-                .setting("ETCD_QUOTA_BACKEND_BYTES")
-                .filter(text -> text.matches("-?[1-9]\\d{0,17}"))
-                .map(Long::parseLong)
-                .map(bytes -> bytes < 0 ? Long.MAX_VALUE : bytes)
-                .orElse(USUAL_QUOTA);
+        return places.stream().mapToLong(place -> place.unit().quota()).min().orElse(UnitFacts.DEFAULT_QUOTA);
     }
 }

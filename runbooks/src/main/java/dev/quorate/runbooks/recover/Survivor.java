@@ -2,42 +2,37 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.DataExtent;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.runbooks.steps.EtcdHost;
-import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /// A host that holds a member's log, with the log's owner and, if known, how far its data goes. A log without entries
 /// does not count: its member was wiped and restarted under its old id, and has forgotten what it agreed to.
 ///
-/// - `end`: the end of a stopped member's log
-/// - `extent`: read from a stopped member's files, or reported by a member that answers
-record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<LogEnd> end, Optional<DataExtent> extent) {
-    /// The one with the most data first; those of which nothing is known come last.
-    static final Comparator<Survivor> FURTHEST_FIRST = (one, other) -> {
-        if (one.extent.isEmpty() || other.extent.isEmpty()) {
-            return Boolean.compare(one.extent.isEmpty(), other.extent.isEmpty());
-        }
-        return one.isAheadOf(other) ? -1 : other.isAheadOf(one) ? 1 : 0;
-    };
+/// - `copy`: read from its files, or reported by a member that answers
+record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<Copy> copy) {
 
     static Optional<Survivor> on(HostView.Reached host, ClusterState seen) {
         var data = host.facts().data();
         return host.unit()
                 .flatMap(unit -> data.flatMap(HostView.DataDirectory::wal)
-                        .map(log -> new Survivor(
-                                new EtcdHost(host, unit),
-                                log,
-                                data.flatMap(HostView.DataDirectory::end),
-                                data.flatMap(DataExtent::of)
-                                        .or(() -> seen.answeringAs(log.member())
-                                                .map(EndpointView.Answered::status)
-                                                .map(DataExtent::of)))))
+                        .map(log -> new Survivor(new EtcdHost(host, unit), log, Copy.on(host.address(), seen))))
                 .filter(one -> one.end().filter(end -> end.index() == 0).isEmpty());
+    }
+
+    /// The end of a stopped member's log.
+    Optional<LogEnd> end() {
+        return copy.flatMap(Copy::end);
+    }
+
+    Optional<DataExtent> extent() {
+        return copy.map(Copy::extent);
     }
 
     /// Whether the member is a learner according to its own database or to the cluster's current member list.
@@ -57,12 +52,12 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<LogEnd> end, 
     }
 
     private String where() {
-        if (end.isPresent()) {
-            var known = end.get();
-            return extent.map(DataExtent::words).orElse("log index " + known.index()) + ", term " + known.term()
+        if (end().isPresent()) {
+            var known = end().get();
+            return extent().map(DataExtent::words).orElse("log index " + known.index()) + ", term " + known.term()
                     + ", known committed " + known.commit() + (known.torn() ? ", its last record is torn" : "");
         }
-        return extent.map(known -> known.words() + ", and it runs")
+        return extent().map(known -> known.words() + ", and it runs")
                 .orElse(
                         place.unit().running()
                                 ? "its revision cannot be read while etcd runs"
@@ -75,49 +70,41 @@ record Survivor(EtcdHost place, HostView.WalIdentity log, Optional<LogEnd> end, 
     }
 
     String amount() {
-        return extent.map(DataExtent::words).orElse("an unknown amount of data");
+        return extent().map(DataExtent::words).orElse("an unknown amount of data");
     }
 
     /// Whether etcd crash-loops or has failed, and its log also cannot be read to its end. Either alone says nothing
     /// about the data: a wrong flag also fails the unit, as does a start that finds no quorum within 90 s.
     boolean crashes() {
-        return end.isEmpty()
+        return end().isEmpty()
                 && (place.unit().crashLoops() || place.unit().activeState().equals("failed"));
     }
 
     /// Whether the member has never had a write, like one that lost its disk and bootstrapped its cluster again.
     boolean isEmpty() {
-        return extent.filter(known -> known.revision() == 1).isPresent();
+        return copy.filter(Copy::isEmpty).isPresent();
     }
 
     /// Whether this survivor is known to have data that the other lacks.
     boolean isAheadOf(Survivor other) {
-        return extent.isPresent() && other.extent.isPresent() && extent.get().isFurtherThan(other.extent.get());
+        return isKnownTo(Copy::isAheadOf, other);
     }
 
-    /// Whether the other survivor lacks an entry that this one knows to be committed. Such an entry was in the logs of
-    /// a majority, so the other has lost data or never received it.
-    boolean hasCommittedWhatIsMissingOn(Survivor other) {
-        if (!isAheadOf(other)) {
-            return false;
-        }
-        var more = extent.orElseThrow();
-        var less = other.extent.orElseThrow();
-        if (other.end.isEmpty()
-                && other.place.unit().running()
-                && less.atMost() == Long.MAX_VALUE
-                && less.revision() > 0) {
-            // The index in a database that is in use stands still while no key changes, and differs among equals.
-            return more.revision() > less.revision();
-        }
-        return less.index() < committed() || more.revision() > less.atMost();
+    boolean lacksCommittedOf(Survivor other) {
+        return isKnownTo(Copy::lacksCommittedOf, other);
     }
 
     boolean isOverruledBy(Survivor other) {
-        return end.isPresent() && other.end.filter(end.get()::isOverruledBy).isPresent();
+        return other.isKnownTo(Copy::overrules, this);
     }
 
-    private long committed() {
-        return end.map(LogEnd::commit).orElseGet(() -> extent.orElseThrow().index());
+    /// Whether its cluster id gives way to the other's. The ids decide that even for data that could not be read.
+    boolean isOutdatedBy(Survivor other, Lineage lineage) {
+        return copy.orElseGet(() -> Copy.unread(log.cluster(), lineage))
+                .isOutdatedBy(other.copy.orElseGet(() -> Copy.unread(other.log.cluster(), lineage)));
+    }
+
+    private boolean isKnownTo(BiPredicate<Copy, Copy> comparison, Survivor other) {
+        return copy.isPresent() && other.copy.isPresent() && comparison.test(copy.get(), other.copy.get());
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
@@ -13,10 +14,10 @@ import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Refusal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -135,14 +136,16 @@ public final class ByHand {
         var own = seen.answered().stream()
                 .filter(view -> from.isCalled(view.endpoint().host()))
                 .findFirst();
-        return own.flatMap(mine -> seen.answered().stream()
-                .filter(view -> view.status().revision() > mine.status().revision())
-                .max(Comparator.comparingLong(view -> view.status().revision()))
-                .map(best -> refusals.no(
-                        best.endpoint().host() + " is at revision "
-                                + best.status().revision() + ", " + from.host() + " only at "
-                                + mine.status().revision() + ".",
-                        "Ask `recover cluster from " + best.endpoint().host() + "`.")));
+        Function<EndpointView.Answered, Copy> copy = view -> Copy.of(view.status(), seen.lineage());
+        return own.map(copy)
+                .flatMap(mine -> Copy.furthestFirst(seen.answered(), copy.andThen(Optional::of)).stream()
+                        .filter(view -> copy.apply(view).isAheadOf(mine))
+                        .findFirst()
+                        .map(best -> refusals.no(
+                                best.endpoint().host() + " is at "
+                                        + copy.apply(best).words() + ", " + from.host() + " only at " + mine.words()
+                                        + ".",
+                                "Ask `recover cluster from " + best.endpoint().host() + "`.")));
     }
 
     private void recover(Address from, List<Seat> seats) {

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -11,6 +12,7 @@ import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.DiskSpace;
 import dev.quorate.core.plan.Mask;
 import dev.quorate.core.plan.Refusal;
@@ -253,10 +255,25 @@ public final class HostGuards {
     private Optional<Refusal> version(Version running) {
         return host.facts()
                 .etcdVersion()
-                .filter(installed -> !installed.sameMinor(running))
+                .filter(installed -> !installed.sameMinor(running) && !isUpgradingTo(installed, running))
                 .map(installed -> refusals.no(
                         "etcd " + installed + " is installed on " + host.address() + ", but the cluster runs " + running
                                 + ". A repair must not mix minor versions.",
                         "Install " + running + " there, then ask again."));
+    }
+
+    /// During an upgrade a member may join with either version. One is under way if another member runs the new
+    /// version,
+    /// or if every host has it installed.
+    private boolean isUpgradingTo(Version installed, Version running) {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && running.generation() == Generation.V3
+                && new VersionStep(running, installed, running).kind() == VersionStep.Kind.NEXT_MINOR
+                && (health.versions().stream().anyMatch(installed::sameMinor)
+                        || seen.answered().stream()
+                                .allMatch(view -> seen.facts(view.endpoint().address())
+                                        .flatMap(HostView.Facts::etcdVersion)
+                                        .filter(installed::sameMinor)
+                                        .isPresent()));
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import java.util.List;
@@ -25,9 +26,15 @@ public final class Plans {
                 var now = new PlanContext(ask, seen, health);
                 yield unplannable(now)
                         .<Planned>map(refusal -> refusal)
-                        .orElseGet(() -> ManifestCopies.on(seen, VersionHazards.on(now, plan.apply(now))));
+                        .orElseGet(() -> reviewed(seen, VersionHazards.on(now, plan.apply(now))));
             }
         };
+    }
+
+    /// Completes what a runbook has planned: rival manifests are moved away, and the gate is asked about each start.
+    public static Planned reviewed(ClusterState seen, Planned planned) {
+        var whole = ManifestCopies.on(seen, planned);
+        return whole instanceof Plan plan ? new StartReview(seen, plan).planned() : whole;
     }
 
     /// Refuses if no voter is healthy, if etcd 2 and 3 are mixed, or if no backup of etcd 2 can be made.

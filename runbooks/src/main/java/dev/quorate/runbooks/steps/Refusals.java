@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
@@ -32,6 +33,12 @@ public record Refusals(String what) {
 
     public static Refusals nothingFor(Ask ask) {
         return new Refusals("I planned nothing for " + ask.cluster() + ".");
+    }
+
+    public Refusal forStart(StartVerdict.Unsafe unsafe) {
+        return no(
+                unsafe.why(),
+                unsafe.instead() + (unsafe.reason() == StartVerdict.Reason.SETTINGS ? " Then ask again." : ""));
     }
 
     public Refusal forCause(Finding cause) {

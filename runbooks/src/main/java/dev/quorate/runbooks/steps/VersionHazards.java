@@ -6,11 +6,13 @@ import dev.quorate.core.cluster.DataComparison;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
+import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Step;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Applies the known effects of the members' etcd version (`VersionEffect`) to a plan. Adds a remark to the card, or
@@ -29,10 +31,32 @@ public final class VersionHazards {
         return panicking
                 .filter(_ -> isAllHealthy(now))
                 .<Planned>map(version -> installFirst(now, version))
-                .orElseGet(() -> plan.remarking(Stream.concat(
+                .orElseGet(() -> plan.remarking(Stream.of(
+                                finishedByRemoval(now, plan.steps()).stream(),
                                 panicking.map(VersionHazards::warning).stream(),
                                 remarks(now.health().versions(), plan.steps()).stream())
+                        .flatMap(remarks -> remarks)
                         .toList()));
+    }
+
+    /// etcd raises the cluster's version as soon as the last member that is down or on the old one has left.
+    private static Optional<String> finishedByRemoval(PlanContext now, List<Step> steps) {
+        var health = now.health();
+        var leaving = health.members().stream()
+                .filter(member -> steps.stream()
+                        .anyMatch(step -> step.effects().quorum().equals(new Change.RemoveMember(member.id()))))
+                .toList();
+        var isLast = !leaving.isEmpty()
+                && health.members().stream().allMatch(member -> health.healthy(member) || leaving.contains(member));
+        var line = VersionStep.line(now.version());
+        return now.seen()
+                .clusterVersion()
+                .filter(agreed -> isLast && agreed.minor() < now.version().minor())
+                .map(VersionStep::line)
+                .map(old -> Plan.FINAL_UPGRADE + "The cluster's version is still " + old
+                        + ", and all other members run etcd " + line + ". The removal of "
+                        + leaving.getFirst().where()
+                        + " makes the upgrade to " + line + " final, and " + old + " no longer starts afterwards.");
     }
 
     /// Returns the card's remarks for running these steps on members of these versions.

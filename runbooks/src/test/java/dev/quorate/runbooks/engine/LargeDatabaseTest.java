@@ -21,6 +21,12 @@ final class LargeDatabaseTest {
     private static LargeDatabase database(OutboxBot room, long bytes, long bytesASecond) {
         var database = new LargeDatabase(room.clock, bytes, bytesASecond);
         room.interceptor.database = Optional.of(database);
+        for (var host = 1; host <= 3; host++) {
+            room.cluster.leave(
+                    host,
+                    "/etc/systemd/system/etcd2.service.d/30-quota.conf",
+                    "[Service]\nEnvironment=\"ETCD_QUOTA_BACKEND_BYTES=" + 2 * bytes + "\"\n");
+        }
         return database;
     }
 

@@ -74,7 +74,6 @@ class GrowRefusalsTest {
                 add("a learner in the making", spare().learner(5), "learner"),
                 add("a full database", spare().alarm(Scene.id(3), Alarm.Kind.NOSPACE), "NOSPACE"),
                 add("corrupt data", spare().alarm(MemberId.NOBODY, Alarm.Kind.CORRUPT), "CORRUPT"),
-                add("an upgrade under way", spare().version(3, "3.5.16"), "an upgrade is under way"),
                 add(
                         "no quorum",
                         spare().silent(2)

@@ -40,7 +40,7 @@ class GrowTroubleTest {
             assertThat(bot.outcomeAfter(told).text()).contains("All changes were undone.");
             assertThat(bot.kinds())
                     .isEqualTo("Fence SetAside AddLearner WriteDropIn UnmaskAndReload Start"
-                            + " Fence SetAside RemoveDropIn RemoveMember PutBack UnmaskAndStart");
+                            + " Fence SetAside RemoveDropIn RemoveMember PutBack UnmaskAndReload UnmaskAndStart");
             assertThat(bot.answer("bob", "members")).doesNotContain("learner");
             assertThat(bot.cluster.leastTolerance()).isEqualTo(1);
         }

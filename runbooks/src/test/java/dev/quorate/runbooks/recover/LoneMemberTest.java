@@ -44,7 +44,9 @@ class LoneMemberTest {
             assertThat(aborts(bot))
                     .contains("10.0.1.1 keeps running alone with all its data", "ask `add member ")
                     .doesNotContain("everything");
-            assertThat(bot.kinds()).doesNotContain("PutBack").endsWith("Fence RemoveDropIn UnmaskAndStart");
+            assertThat(bot.kinds())
+                    .doesNotContain("PutBack")
+                    .endsWith("Fence RemoveDropIn UnmaskAndReload UnmaskAndStart");
             assertThat(bot.answer("bob", "health")).contains("1 voter, 1 healthy", revision);
         }
     }

@@ -329,7 +329,7 @@ class RecoverTroubleTest {
             bot.outcome();
             // The survivor is stopped a second time, to get rid of the settings of its lone start.
             assertThat(bot.cluster.acts())
-                    .filteredOn(act -> !act.equals("Fence 10.0.1.1"))
+                    .filteredOn(act -> !act.equals("Fence 10.0.1.1") && !act.equals("UnmaskAndReload 10.0.1.1"))
                     .doesNotHaveDuplicates();
             bot.cluster.reboot(1);
             bot.cluster.reboot(2);

@@ -121,8 +121,7 @@ class ReplaceRefusalsTest {
                         "a voter that never started",
                         "10.0.1.2",
                         Scene.of(5).silent(2).unstarted(6),
-                        "never started"),
-                no("an upgrade under way", "10.0.1.2", dead().version(3, "3.5.30"), "an upgrade is under way"));
+                        "never started"));
     }
 
     private static Stream<Case> host() {

@@ -55,7 +55,7 @@ class StopAndDriftTest {
             bot.cluster.revive(2);
             var old = bot.cluster.memberOn(2);
             isGivenUp(bot);
-            assertThat(acts(bot)).isEqualTo("Fence UnmaskAndStart");
+            assertThat(acts(bot)).isEqualTo("Fence UnmaskAndReload UnmaskAndStart");
             bot.cluster.repairEtcd(2);
             assertThat(bot.cluster.memberOn(2)).isEqualTo(old);
             assertThat(bot.answer("bob", "health")).contains("3 voters, 3 healthy");

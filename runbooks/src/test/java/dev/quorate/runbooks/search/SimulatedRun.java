@@ -2,10 +2,14 @@ package dev.quorate.runbooks.search;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PlannedStarts;
 import dev.quorate.core.plan.RecoveryCheck;
 import dev.quorate.core.plan.Undo;
 import dev.quorate.core.plan.Verdict;
@@ -29,7 +33,9 @@ final class SimulatedRun {
     boolean upTo(int last) {
         for (; done < last; done++) {
             var step = plan.steps().get(done);
-            if (objects(step.before()) || objects(step.after())) {
+            if (objects(step.before())
+                    || objects(step.after())
+                    || (step.effects().runsUnit() && isBarred(new PlannedStarts(plan).now(done + 1, step.action())))) {
                 return false;
             }
             members.atWorst(() -> apply(step.action()));
@@ -49,9 +55,19 @@ final class SimulatedRun {
                         && !(proven >= done && mayHaveServed(done));
                 done--) {
             if (plan.step(done).undo() instanceof Undo.By undo) {
-                members.atWorst(() -> undo.actionsIn(members.scene().state()).forEach(this::apply));
+                members.atWorst(() -> undo.actions().forEach(this::applyUndo));
             }
         }
+    }
+
+    private void applyUndo(Action action) {
+        if (!action.effects().runsUnit() || !isBarred(new PlannedStarts(plan).undoing(done, action))) {
+            apply(action);
+        }
+    }
+
+    private boolean isBarred(StartRequest start) {
+        return !(new StartSafety(members.scene().state(), start).verdict() instanceof StartVerdict.Safe);
     }
 
     private boolean mayHaveServed(int step) {

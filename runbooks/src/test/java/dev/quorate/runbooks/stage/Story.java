@@ -88,9 +88,9 @@ public enum Story {
             0,
             "kill 1, wipe 2, wipe 3",
             "recover cluster from 10.0.1.1",
-            "Fence Fence Fence CopyData WriteDropIn UnmaskAndReload StartAlone RemoveDropIn Reload Fence UnmaskAndStart"
-                    + " AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload"
-                    + " AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload",
+            "Fence Fence Fence CopyData WriteDropIn UnmaskAndReload StartAlone RemoveDropIn Reload Fence"
+                + " UnmaskAndReload UnmaskAndStart AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn"
+                + " Reload AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload",
             -2,
             "3 voters, 3 healthy"),
     RECOVER_WITH_A_LOST_HOST(
@@ -99,8 +99,8 @@ public enum Story {
             0,
             "kill 1, wipe 2, lose 3",
             "recover cluster from 10.0.1.1 lost 10.0.1.3",
-            "Fence Fence CopyData WriteDropIn UnmaskAndReload StartAlone RemoveDropIn Reload Fence UnmaskAndStart"
-                    + " AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload",
+            "Fence Fence CopyData WriteDropIn UnmaskAndReload StartAlone RemoveDropIn Reload Fence UnmaskAndReload"
+                    + " UnmaskAndStart AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload",
             -2,
             "2 voters, 2 healthy"),
     RECOVER_TWO_OF_FIVE(
@@ -110,10 +110,10 @@ public enum Story {
             "wipe 5, wipe 4, kill 2, wipe 3, kill 1",
             "recover cluster from 10.0.1.1",
             "Fence Fence Fence Fence Fence CopyData WriteDropIn UnmaskAndReload StartAlone RemoveDropIn Reload Fence"
-                + " UnmaskAndStart SetAside AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload"
-                + " AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload AddLearner WriteDropIn"
-                + " UnmaskAndReload Start Promote RemoveDropIn Reload AddLearner WriteDropIn UnmaskAndReload Start"
-                + " Promote RemoveDropIn Reload",
+                    + " UnmaskAndReload UnmaskAndStart SetAside AddLearner WriteDropIn UnmaskAndReload Start Promote"
+                    + " RemoveDropIn Reload AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload"
+                    + " AddLearner WriteDropIn UnmaskAndReload Start Promote RemoveDropIn Reload AddLearner WriteDropIn"
+                    + " UnmaskAndReload Start Promote RemoveDropIn Reload",
             -3,
             "5 voters, 5 healthy"),
     RECOVER_BY_JOINT_START(

@@ -1,0 +1,209 @@
+package dev.quorate.core.cluster;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// One copy of a cluster's data, and the only place where copies are compared: members, directories that were set
+/// aside, snapshots, and what the bot saw earlier.
+///
+/// A restore gives the cluster another id and lets revisions jump or go back, so between ids the later one wins. Under
+/// one id, revisions decide where they certainly differ, because even an empty cluster's log grows. Often they do not
+/// differ for certain, since a database lags behind its log. Then the log decides, as in a Raft election.
+///
+/// - `cluster`: the id that the data belongs to, if that is known
+/// - `end`: where its log ends, if the log was read
+public record Copy(
+        Source source, Optional<ClusterId> cluster, DataExtent extent, Optional<LogEnd> end, Lineage lineage) {
+
+    /// What the copy was read from, which decides the numbers that can be trusted.
+    public enum Source {
+        /// The log, and the database if there is one.
+        LOG,
+        /// A running member. It reports its commit index, and not the end of its log.
+        STATUS,
+        /// A database without its log. Its index stands still while no key changes, and differs among equal members.
+        DATABASE,
+        /// Only a revision.
+        REVISION
+    }
+
+    /// Returns the data of the member on this host, from its files or its endpoint. Empty if there is none, or if it
+    /// was not read.
+    public static Optional<Copy> on(Address host, ClusterState seen) {
+        var stored = seen.facts(host).flatMap(HostView.Facts::data).flatMap(data -> of(data, seen.lineage()));
+        return stored.filter(copy -> copy.source == Source.LOG)
+                .or(() -> answerFrom(host, seen).map(view -> of(view.status(), seen.lineage())))
+                .or(() -> stored);
+    }
+
+    /// The endpoint may know the host by another name.
+    private static Optional<EndpointView.Answered> answerFrom(Address host, ClusterState seen) {
+        return seen.answered().stream()
+                .filter(view -> view.endpoint().address().equals(host))
+                .findFirst()
+                .or(() -> seen.facts(host)
+                        .flatMap(HostView.Facts::data)
+                        .flatMap(HostView.DataDirectory::wal)
+                        .filter(_ -> seen.unit(host)
+                                .filter(HostView.UnitFacts::running)
+                                .isPresent())
+                        .flatMap(log -> seen.answeringAs(log.member())));
+    }
+
+    public static Optional<Copy> of(HostView.DataDirectory data, Lineage lineage) {
+        return DataExtent.of(data)
+                .map(extent -> new Copy(
+                        data.end().isPresent() ? Source.LOG : Source.DATABASE,
+                        data.wal().map(HostView.WalIdentity::cluster),
+                        extent,
+                        data.end(),
+                        lineage));
+    }
+
+    public static Copy of(EndpointView.Status status, Lineage lineage) {
+        return new Copy(
+                Source.STATUS, Optional.of(status.clusterId()), DataExtent.of(status), Optional.empty(), lineage);
+    }
+
+    /// Returns what the quorum serves. etcd 2 has no revisions, and some of its releases report no index.
+    public static Copy of(ClusterHealth.Clear health, ClusterState seen) {
+        var committed = seen.answered().stream()
+                .mapToLong(view -> view.status().raftIndex())
+                .max()
+                .orElse(0);
+        return new Copy(
+                committed > 0 ? Source.STATUS : Source.REVISION,
+                Optional.of(health.id()),
+                new DataExtent(health.revision(), health.revision(), 0, committed),
+                Optional.empty(),
+                seen.lineage());
+    }
+
+    public static Copy of(Snapshot snapshot, Lineage lineage) {
+        return atRevision(snapshot.provenance().cluster(), snapshot.revision(), lineage);
+    }
+
+    public static Copy of(AsideCopy aside, Lineage lineage) {
+        return atRevision(lineage.clusterSetAsideIn(aside.path()), aside.revision(), lineage);
+    }
+
+    public static Copy of(Sighting sighting, Lineage lineage) {
+        return atRevision(Optional.of(sighting.cluster()), sighting.revision(), lineage);
+    }
+
+    public static Copy atRevision(Optional<ClusterId> cluster, long revision, Lineage lineage) {
+        return new Copy(Source.REVISION, cluster, new DataExtent(revision, revision, 0, 0), Optional.empty(), lineage);
+    }
+
+    /// Data of which only the cluster id is known.
+    public static Copy unread(ClusterId cluster, Lineage lineage) {
+        return new Copy(
+                Source.REVISION,
+                Optional.of(cluster),
+                new DataExtent(0, Long.MAX_VALUE, 0, 0),
+                Optional.empty(),
+                lineage);
+    }
+
+    /// Sorts by the number of copies that are ahead, which is an order even where some pairs cannot be compared. Items
+    /// without a copy come last, and equal ones keep their order.
+    public static <T> List<T> furthestFirst(List<T> items, Function<T, Optional<Copy>> copyOf) {
+        var copies = items.stream().map(copyOf).toList();
+        var ahead = copies.stream()
+                .map(copy -> copy.map(own -> copies.stream()
+                                .flatMap(Optional::stream)
+                                .filter(other -> other.isAheadOf(own))
+                                .count())
+                        .orElse(Long.MAX_VALUE))
+                .toList();
+        return IntStream.range(0, items.size())
+                .boxed()
+                .sorted(Comparator.comparing(ahead::get))
+                .map(items::get)
+                .toList();
+    }
+
+    /// Whether no key was ever written, as on a member that lost its disk and bootstrapped its cluster again.
+    public boolean isEmpty() {
+        return extent.revision() == 1;
+    }
+
+    /// Whether the other copy has another cluster id that this one gives way to: a later one, or one with data.
+    public boolean isOutdatedBy(Copy other) {
+        return hasOtherIdThan(other)
+                && !other.isEmpty()
+                && (isEmpty() || lineage.supersedes(other.cluster.orElseThrow(), cluster.orElseThrow()));
+    }
+
+    /// Whether this copy certainly has more than the other one.
+    public boolean isAheadOf(Copy other) {
+        if (isOutdatedBy(other) || other.isOutdatedBy(this)) {
+            return other.isOutdatedBy(this);
+        }
+        if (hasHigherRevisionThan(other) || other.hasHigherRevisionThan(this)) {
+            return hasHigherRevisionThan(other);
+        }
+        if (source == Source.REVISION
+                || other.source == Source.REVISION
+                || (source == Source.DATABASE && extent.revision() < other.extent.revision())) {
+            return false;
+        }
+        var isByTerm = extent.term() != 0 && other.extent.term() != 0 && extent.term() != other.extent.term();
+        return isByTerm ? extent.term() > other.extent.term() : extent.index() > other.extent.index();
+    }
+
+    /// Whether the other copy knows of a committed entry that this one does not have. Such an entry was in the logs of
+    /// a majority, so this member has lost data or never received it.
+    public boolean lacksCommittedOf(Copy other) {
+        if (isOutdatedBy(other) || other.isOutdatedBy(this)) {
+            return isOutdatedBy(other);
+        }
+        if (source == Source.DATABASE) {
+            return other.extent.revision() > extent.revision();
+        }
+        if (other.hasHigherRevisionThan(this)) {
+            return true;
+        }
+        // The log of an empty member grows too, and holds nothing that could be lost.
+        var hasIndexes = source != Source.REVISION && other.source != Source.REVISION;
+        return hasIndexes
+                && !(other.isEmpty() && hasHigherRevisionThan(other))
+                && other.committed() > extent.index();
+    }
+
+    /// Whether this copy's log would win an election against the other's, though it lacks what that has committed.
+    public boolean overrules(Copy other) {
+        var wins = end.isPresent()
+                && other.end.isPresent()
+                && (extent.term() == other.extent.term()
+                        ? extent.index() >= other.extent.index()
+                        : extent.term() > other.extent.term());
+        return wins && lacksCommittedOf(other);
+    }
+
+    /// Like `overrules`, and true where the term of this copy's last entry would decide and is not known.
+    public boolean mayOverrule(Copy other) {
+        return end.isPresent() ? overrules(other) : lacksCommittedOf(other);
+    }
+
+    /// The last entry that it has and knows to be committed.
+    private long committed() {
+        return Math.min(extent.index(), end.map(LogEnd::commit).orElse(Long.MAX_VALUE));
+    }
+
+    private boolean hasHigherRevisionThan(Copy other) {
+        return extent.revision() > other.extent.atMost();
+    }
+
+    private boolean hasOtherIdThan(Copy other) {
+        return cluster.isPresent() && other.cluster.isPresent() && !cluster.equals(other.cluster);
+    }
+
+    /// For people: `revision 298, log index 310`.
+    public String words() {
+        return extent.words();
+    }
+}

@@ -1,0 +1,316 @@
+package dev.quorate.core.cluster;
+
+import static dev.quorate.core.cluster.StartSafety.recoverFrom;
+import static dev.quorate.core.cluster.StartSafety.unread;
+import static dev.quorate.core.cluster.StartSafety.unsafe;
+
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Who would vote after a start in a cluster without quorum, and with which data, as the hosts show it. Raft loses
+/// nothing as long as no voter has lost data, so this looks for the signs that one has.
+record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
+
+    /// One member's data. It `votes` if etcd runs or is being started there. It `forgot` if its data is known to be
+    /// empty or an older copy.
+    private record Voter(Address host, Copy copy, boolean votes, boolean forgot) {
+        String words() {
+            return host + (forgot && copy.extent().revision() <= 1 ? " has no data" : " has " + copy.words());
+        }
+    }
+
+    /// Returns why the election that follows the start could overwrite committed writes.
+    Optional<StartVerdict> againstElection() {
+        var all = Copy.furthestFirst(
+                hosts().flatMap(host -> voter(host).stream()).toList(), voter -> Optional.of(voter.copy()));
+        var own = all.stream()
+                .filter(voter -> voter.host().equals(start.host()))
+                .findFirst()
+                .orElseThrow();
+        var voting = all.stream().filter(Voter::votes).toList();
+        return outvoted(own, all, voting)
+                .or(() -> overruled(own, all.getFirst(), voting))
+                .or(() -> restoredElsewhere(own))
+                .or(() -> unreadVoter(all))
+                .or(() -> bornLater(own, voting))
+                .or(() -> seenFurther(voting))
+                .or(() -> hiddenVoters(own, all, voting));
+    }
+
+    /// Returns why the member must not drop all others: one of them has more.
+    Optional<StartVerdict> againstLoneStart() {
+        var others = Copy.furthestFirst(
+                hosts().filter(host -> !host.equals(start.host()) && hasLog(host))
+                        .toList(),
+                host -> Copy.on(host, seen));
+        var own = Copy.on(start.host(), seen);
+        for (var other : others) {
+            var theirs = Copy.on(other, seen);
+            if (own.isEmpty() || theirs.isEmpty()) {
+                return unread(own.isEmpty() ? start.host() : other);
+            }
+            if (theirs.get().isAheadOf(own.get())) {
+                return recoverFrom(
+                        other,
+                        start.host(),
+                        other + " holds more than " + start.host() + ": "
+                                + theirs.get().words() + ", against "
+                                + own.get().words() + ".");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Returns another host on which etcd is started as the same member.
+    Optional<Address> startedWith(HostView.WalIdentity log) {
+        return hosts().filter(host -> !host.equals(start.host())
+                        && isStarted(host)
+                        && data(host).flatMap(DataDirectory::wal).equals(Optional.of(log)))
+                .findFirst();
+    }
+
+    /// Whether etcd has bootstrapped the member again in an emptied directory.
+    boolean hasBegunAnew(DataDirectory data) {
+        return data.end().filter(end -> end.term() <= 1).isPresent()
+                || (data.database().filter(stored -> stored.revision() <= 1).isPresent() && isWrittenElsewhere());
+    }
+
+    private Optional<StartVerdict> overruled(Voter own, Voter furthest, List<Voter> voting) {
+        return voting.stream()
+                .filter(other -> other.copy().mayOverrule(own.copy()))
+                .findFirst()
+                .flatMap(other -> recoverFrom(
+                        (furthest.copy().isAheadOf(own.copy()) ? furthest : own).host(),
+                        own.host(),
+                        own.words() + ", but " + other.words() + ". An election could overwrite the rest."));
+    }
+
+    /// While data grows there is a quorum that the bot cannot reach, and readings of different moments prove no lack.
+    private Optional<StartVerdict> outvoted(Voter own, List<Voter> all, List<Voter> voting) {
+        for (var further : all) {
+            var lacking = voting.stream()
+                    .filter(voter -> voter.copy().lacksCommittedOf(further.copy()))
+                    .toList();
+            if (own.copy().mayOverrule(further.copy())
+                    || (isMajority(lacking.size()) && Copies.growing(seen).isEmpty())) {
+                return recoverFrom(
+                        (all.getFirst().copy().isAheadOf(further.copy()) ? all.getFirst() : further).host(),
+                        own.host(),
+                        further.words() + ", but "
+                                + (lacking.isEmpty() ? List.of(own) : lacking)
+                                        .stream().map(Voter::words).collect(Collectors.joining(", and "))
+                                + ". A start could elect a leader that lacks the difference.");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<StartVerdict> restoredElsewhere(Voter own) {
+        return hosts().filter(host -> Copy.on(host, seen)
+                        .filter(copy -> !own.copy().isEmpty() && own.copy().isOutdatedBy(copy))
+                        .isPresent())
+                .findFirst()
+                .flatMap(host -> recoverFrom(
+                        host,
+                        own.host(),
+                        "The data on " + own.host() + " is from before a restore, and " + host
+                                + " has the restored data."));
+    }
+
+    /// A member that forgot gives its vote to anybody. That matters if it and the hosts out of sight may have been the
+    /// majority that acknowledged a write.
+    private Optional<StartVerdict> unreadVoter(List<Voter> read) {
+        var unread = hosts().filter(
+                        host -> read.stream().noneMatch(voter -> voter.host().equals(host)))
+                .filter(host -> isHidden(host) || hasOurLog(host))
+                .toList();
+        var started = unread.stream().filter(this::isStarted).findFirst();
+        if (started.isPresent()) {
+            return Optional.of(new StartVerdict.Unknown(
+                    "etcd is started on " + started.get() + ", and I cannot read how far its data goes.",
+                    "Ask again. If that stays so, ask `diagnose " + started.get() + "`."));
+        }
+        var witnesses = read.stream()
+                .filter(voter -> !voter.forgot()
+                        && read.stream()
+                                .anyMatch(other -> other.votes()
+                                        && !other.forgot()
+                                        && !voter.copy().isAheadOf(other.copy())))
+                .count();
+        return read.stream()
+                .filter(voter -> voter.votes() && voter.forgot())
+                .filter(_ -> !unread.isEmpty() && isMajority(start.voters() - witnesses))
+                .findFirst()
+                .flatMap(forgetful -> unsafe(
+                        forgetful.host() + " would vote with "
+                                + (forgetful.copy().extent().revision() <= 1 ? "empty" : "older") + " data, and "
+                                + unread.getFirst() + " may hold the newest.",
+                        "Stop etcd on " + forgetful.host() + ", then ask `start member " + start.host() + "`."));
+    }
+
+    /// Members that began empty may have written more since than this host ever had.
+    private Optional<StartVerdict> bornLater(Voter own, List<Voter> voting) {
+        var written = data(own.host()).flatMap(DataDirectory::times).map(DataTimes::written);
+        var others = voting.stream()
+                .filter(voter -> !voter.equals(own) && hasOurLog(voter.host()))
+                .toList();
+        var isOlder = !others.isEmpty()
+                && !own.copy().isEmpty()
+                && (start.kind() == StartRequest.Kind.REJOIN
+                        || others.stream().anyMatch(other -> other.copy().isAheadOf(own.copy())))
+                && others.stream()
+                        .allMatch(other -> data(other.host())
+                                .flatMap(DataDirectory::times)
+                                .flatMap(DataTimes::born)
+                                .flatMap(born -> written.filter(born::isAfter))
+                                .isPresent());
+        // A recovery compares a member that starts after a majority with that majority, once it serves.
+        var startsLast = start.kind() != StartRequest.Kind.REJOIN && isMajority(others.size());
+        return isOlder && !startsLast
+                ? unsafe(
+                        "The data of all started members was created after the last write on " + own.host()
+                                + ". They may have begun empty.",
+                        "Keep etcd stopped on " + own.host() + ", delete nothing, and ask `diagnose`.")
+                : Optional.empty();
+    }
+
+    /// The card of a recovery names what the bot has seen.
+    private Optional<StartVerdict> seenFurther(List<Voter> voting) {
+        return seen.before()
+                .filter(then -> start.kind() == StartRequest.Kind.REJOIN
+                        && then.cluster().equals(cluster))
+                .filter(then -> isMajority(voting.stream()
+                        .filter(voter -> Copy.of(then, seen.lineage()).isAheadOf(voter.copy()))
+                        .count()))
+                .flatMap(then -> unsafe(
+                        "The cluster had revision " + then.revision()
+                                + ". A start would give a majority to members that have less.",
+                        "Bring back the member with the newest data first. `diagnose` shows what each has."));
+    }
+
+    /// A host out of sight may run an empty member. That matters while no visible voter has the furthest data.
+    private Optional<StartVerdict> hiddenVoters(Voter own, List<Voter> all, List<Voter> voting) {
+        var hidden = hosts().filter(host -> seen.facts(host).isEmpty() && mayListen(host))
+                .toList();
+        if (start.kind() != StartRequest.Kind.REJOIN
+                || hidden.isEmpty()
+                || !isMajority(voting.size() + hidden.size())) {
+            return Optional.empty();
+        }
+        Predicate<Copy> isMissed =
+                copy -> voting.stream().allMatch(voter -> voter.copy().lacksCommittedOf(copy));
+        var doubt = ". I cannot see " + hidden.getFirst() + ", which may run without its data and elect " + own.host()
+                + ".";
+        return all.stream()
+                .filter(further -> isMissed.test(further.copy()))
+                .findFirst()
+                .flatMap(further -> unsafe(
+                        further.words() + ", but " + own.words() + doubt,
+                        "Ask `start member " + further.host() + "` first, and then `start member " + own.host() + "`."))
+                .or(() -> seen.before()
+                        .filter(then -> isMissed.test(Copy.of(then, seen.lineage())))
+                        .flatMap(then -> unsafe(
+                                "The cluster had revision " + then.revision() + ", but " + own.words() + doubt,
+                                "Bring back " + hidden.getFirst() + " first, and then ask `diagnose`.")));
+    }
+
+    /// Whether the host's endpoint neither answers nor refuses the connection.
+    private boolean mayListen(Address host) {
+        return seen.endpoints().stream()
+                .anyMatch(view -> view.endpoint().address().equals(host)
+                        && view instanceof EndpointView.Silent silent
+                        && silent.kind() != EndpointView.Silence.REFUSED);
+    }
+
+    private Optional<Voter> voter(Address host) {
+        var copy = Copy.on(host, seen).filter(this::isOurs);
+        if (copy.isEmpty()) {
+            return mayBootstrap(host) ? Optional.of(new Voter(host, nothing(), true, true)) : Optional.empty();
+        }
+        var answers = copy.get().source() == Copy.Source.STATUS
+                && !start.pending().stopped().contains(host);
+        var forgot = (copy.get().isEmpty() && isWrittenElsewhere())
+                || data(host)
+                        .filter(data -> hasBegunAnew(data)
+                                || data.times().filter(DataTimes::isOfACopy).isPresent())
+                        .isPresent();
+        return Optional.of(
+                new Voter(host, copy.get(), host.equals(start.host()) || answers || isStarted(host), forgot));
+    }
+
+    /// Whether systemd keeps starting an etcd without data that would take its old id from a static member list.
+    private boolean mayBootstrap(Address host) {
+        return isStarted(host)
+                && data(host).filter(data -> !data.tellsWhoItIs()).isPresent()
+                && seen.unit(host)
+                        .flatMap(unit -> unit.setting("ETCD_INITIAL_CLUSTER"))
+                        .filter(list -> list.contains(","))
+                        .isPresent();
+    }
+
+    private Copy nothing() {
+        return new Copy(
+                Copy.Source.LOG,
+                Optional.of(cluster),
+                new DataExtent(1, 1, 0, 0),
+                Optional.of(new LogEnd(0, 0, 0, 0, false)),
+                seen.lineage());
+    }
+
+    /// Returns the hosts whose data counts. A recovery leaves out those that have retired, as its card does.
+    private Stream<Address> hosts() {
+        return seen.addresses().stream()
+                .filter(host -> host.equals(start.host())
+                        || (!start.givenUp().contains(host)
+                                && (start.kind() == StartRequest.Kind.REJOIN || !seen.isRetired(host))));
+    }
+
+    private boolean isWrittenElsewhere() {
+        return seen.before()
+                        .filter(then -> then.revision() > 1 && start.kind() == StartRequest.Kind.REJOIN)
+                        .isPresent()
+                || hosts().flatMap(host -> Copy.on(host, seen).stream())
+                        .anyMatch(copy -> isOurs(copy) && copy.extent().revision() > 1);
+    }
+
+    private boolean isOurs(Copy copy) {
+        return copy.cluster().equals(Optional.of(cluster));
+    }
+
+    /// Whether the host, or the data directory of its masked unit, could not be seen.
+    private boolean isHidden(Address host) {
+        return seen.facts(host).isEmpty()
+                || (seen.unit(host).isPresent() && data(host).isEmpty());
+    }
+
+    /// etcd does not start from a damaged log, so only its database counts.
+    private boolean hasLog(Address host) {
+        return data(host)
+                .filter(data -> !data.damaged() || data.database().isPresent())
+                .flatMap(DataDirectory::wal)
+                .isPresent();
+    }
+
+    private boolean hasOurLog(Address host) {
+        return hasLog(host) && seen.host(host).flatMap(Lineage::logOn).equals(Optional.of(cluster));
+    }
+
+    private boolean isStarted(Address host) {
+        return start.pending().started().contains(host)
+                || (!start.pending().stopped().contains(host)
+                        && seen.unit(host).filter(unit -> !unit.stopped()).isPresent()
+                        && data(host).filter(DataDirectory::damaged).isEmpty());
+    }
+
+    private boolean isMajority(long votes) {
+        return 2 * votes > start.voters();
+    }
+
+    private Optional<DataDirectory> data(Address host) {
+        return seen.facts(host).flatMap(HostView.Facts::data);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.quorate.core.cluster;
+
+import java.util.Optional;
+import java.util.Set;
+
+/// A start of etcd that the gate is asked about: where, as what, and what its plan has settled before it.
+///
+/// - `cluster`: the id that the member must have; empty if any is right
+/// - `voters`: how many the cluster has at that point; without a quorum there may be no member list
+/// - `givenUp`: the hosts whose data does not count, because people have approved that the cluster goes on without it
+/// - `fullAt`: the quota at which the plan accepts a full database; `Long.MAX_VALUE` if it accepts none
+/// - `pending`: what earlier steps will have done by then. Only planning has any; a run sees it on the hosts
+public record StartRequest(
+        Address host,
+        Kind kind,
+        Optional<ClusterId> cluster,
+        int voters,
+        Set<Address> givenUp,
+        long fullAt,
+        Pending pending) {
+
+    public StartRequest {
+        givenUp = Set.copyOf(givenUp);
+    }
+
+    public enum Kind {
+        /// A member starts from its own data, and nobody has accepted any loss.
+        REJOIN,
+        /// A member starts in a recovery, whose card has shown how far each copy goes.
+        RECOVER,
+        /// A member that a recovery has stopped starts again, because the recovery is undone.
+        UNDO_RECOVERY,
+        /// A member starts with force-new-cluster.
+        ALONE,
+        /// A member that the plan has added starts. It has never voted.
+        NEW_MEMBER,
+        /// A member starts from the snapshot that the plan has restored.
+        RESTORED
+    }
+
+    /// The hosts on which etcd will have been started or stopped, and those whose data directory will hold other data.
+    /// `snapshot` is the path of the one that will have been restored.
+    public record Pending(Set<Address> started, Set<Address> stopped, Set<Address> changed, Optional<String> snapshot) {
+        public static final Pending NOTHING = new Pending(Set.of(), Set.of(), Set.of(), Optional.empty());
+
+        public Pending {
+            started = Set.copyOf(started);
+            stopped = Set.copyOf(stopped);
+            changed = Set.copyOf(changed);
+        }
+    }
+
+    /// A start from the member's own data, by itself and now.
+    public static StartRequest toRejoin(Address host, ClusterId cluster, int voters) {
+        return new StartRequest(
+                host, Kind.REJOIN, Optional.of(cluster), voters, Set.of(), Long.MAX_VALUE, Pending.NOTHING);
+    }
+
+    /// The same for whoever has no plan. Without a member list, the endpoints stand for the voters.
+    public static StartRequest toRejoin(Address host, ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            return toRejoin(host, health.id(), health.voters().size());
+        }
+        var listed = (int) seen.lastMemberList().stream().filter(Member::voter).count();
+        return new StartRequest(
+                host,
+                Kind.REJOIN,
+                seen.lineage().current(),
+                listed > 0 ? listed : seen.endpoints().size(),
+                Set.of(),
+                Long.MAX_VALUE,
+                Pending.NOTHING);
+    }
+
+    /// Returns the same start after these hosts have been restarted.
+    public StartRequest after(Set<Address> restarted) {
+        return new StartRequest(
+                host,
+                kind,
+                cluster,
+                voters,
+                givenUp,
+                fullAt,
+                new Pending(restarted, Set.of(), Set.of(), Optional.empty()));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.quorate.core.cluster;
+
+/// Whether etcd may start on a host now. Every `why` and `instead` is whole sentences.
+public sealed interface StartVerdict {
+    /// The start loses no data and changes nothing for good.
+    record Safe() implements StartVerdict {}
+
+    /// The start is safe, and it ends an upgrade: afterwards the minor version of `from` no longer starts.
+    record Final(Address host, Version from, Version to) implements StartVerdict {
+        public String why() {
+            return "etcd " + to + " is installed on " + host + ", and I see no other member that stays on "
+                    + VersionStep.line(from) + ". A start there makes the upgrade to " + VersionStep.line(to)
+                    + " final, and " + VersionStep.line(from) + " no longer starts afterwards.";
+        }
+
+        public String instead() {
+            return "To keep the way back, first install etcd " + VersionStep.line(from) + " on " + host + " again.";
+        }
+    }
+
+    /// etcd must stay stopped until something is put right.
+    record Unsafe(Reason reason, String why, String instead) implements StartVerdict {}
+
+    /// A fact is missing, which another look may bring. etcd must stay stopped until then.
+    record Unknown(String why, String instead) implements StartVerdict {}
+
+    enum Reason {
+        /// The start could lose writes, there or on another host.
+        DATA,
+        /// etcd would not come back with its settings or its version, or would harm the cluster with them.
+        SETTINGS
+    }
+}

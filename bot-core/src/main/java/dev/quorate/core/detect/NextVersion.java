@@ -1,0 +1,107 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.HostView.DataDirectory;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionStep;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Says what a start does to the cluster's version. That version is the oldest member's, and etcd raises it as soon as
+/// all members answer with the next minor version. From then on the old one does not start.
+record NextVersion(ClusterState seen, StartRequest start) {
+
+    StartVerdict verdict() {
+        // A new member joins whatever version the others agree on, and a restore leaves its snapshot as the way back.
+        if (start.kind() == StartRequest.Kind.NEW_MEMBER || start.kind() == StartRequest.Kind.RESTORED) {
+            return new StartVerdict.Safe();
+        }
+        var stored = stored(start.host()).or(seen::clusterVersion);
+        var running = others().flatMap(host -> running(host).stream()).toList();
+        var agreed = stored.or(() -> Stream.concat(running(start.host()).stream(), running.stream())
+                        .min(Version::compareTo))
+                .filter(version -> version.generation() == Generation.V3);
+        // A program that does not tell its version may be the one that the others have moved on to.
+        var next = installed(start.host()).or(() -> running.stream().max(Version::compareTo));
+        if (agreed.isEmpty() || next.isEmpty()) {
+            return new StartVerdict.Safe();
+        }
+        var from = agreed.get();
+        var to = next.get();
+        return switch (new VersionStep(from, to, from).kind()) {
+            case NONE, NEWER_PATCH, OLDER_PATCH, BACK -> new StartVerdict.Safe();
+            case NEXT_MINOR ->
+                others().anyMatch(host -> keepsClusterAt(from, host))
+                        ? new StartVerdict.Safe()
+                        : new StartVerdict.Final(start.host(), from, to);
+            // The members that run may all be ahead of the cluster's version, so only the stored one proves this.
+            case TOO_OLD -> stored.isPresent() ? unfit(from, to) : new StartVerdict.Safe();
+            case TOO_NEW -> unfit(from, to);
+        };
+    }
+
+    /// A member holds the upgrade open while it runs the old version, and while it is seen not to run at all. A host
+    /// that is out of sight proves neither.
+    private boolean keepsClusterAt(Version old, Address host) {
+        var pending = start.pending();
+        var willRun = installed(host).filter(old::sameMinor).isPresent();
+        if (pending.started().contains(host)) {
+            return willRun;
+        }
+        return pending.stopped().contains(host)
+                || running(host)
+                        .map(old::sameMinor)
+                        .orElseGet(() -> willRun
+                                || seen.unit(host).filter(UnitFacts::stopped).isPresent());
+    }
+
+    /// Returns the hosts of the other members. Without a member list, the endpoints stand for them.
+    private Stream<Address> others() {
+        var members = seen.health() instanceof ClusterHealth.Clear health ? health.members() : seen.lastMemberList();
+        return seen.endpoints().stream()
+                .filter(view -> members.isEmpty()
+                        || view instanceof EndpointView.Answered
+                        || members.stream()
+                                .anyMatch(member -> member.isAt(view.endpoint().address())))
+                .map(view -> view.endpoint().address())
+                .filter(host -> !host.equals(start.host())
+                        && start.kind() != StartRequest.Kind.ALONE
+                        && !start.givenUp().contains(host));
+    }
+
+    private Optional<Version> running(Address host) {
+        return seen.answered().stream()
+                .filter(view -> view.endpoint().address().equals(host))
+                .map(view -> view.status().version())
+                .findFirst();
+    }
+
+    private Optional<Version> installed(Address host) {
+        return seen.facts(host).flatMap(HostView.Facts::etcdVersion);
+    }
+
+    /// A cluster begins at 3.0 and stays there for its first seconds, whatever its members run.
+    private Optional<Version> stored(Address host) {
+        return seen.facts(host)
+                .flatMap(HostView.Facts::data)
+                .flatMap(DataDirectory::database)
+                .flatMap(DatabaseEnd::clusterVersion)
+                .filter(version -> version.isAtLeast(3, 1, 0));
+    }
+
+    private StartVerdict unfit(Version agreed, Version installed) {
+        return StartGate.unfit(
+                "etcd " + installed + " is installed on " + start.host() + ", and does not start in a cluster of "
+                        + VersionStep.line(agreed) + ".",
+                "Install etcd " + VersionStep.line(agreed) + " on " + start.host() + ".");
+    }
+}

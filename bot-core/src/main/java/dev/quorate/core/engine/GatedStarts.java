@@ -1,0 +1,103 @@
+package dev.quorate.core.engine;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.StartGate;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.PlannedStarts;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.run.Mark;
+import dev.quorate.core.run.Progress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/// Asks the gate about an action that may start etcd, on a look that is taken for this purpose.
+final class GatedStarts implements ActionExecutor.Gate {
+    /// How long a missing fact may take to appear.
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final Plan plan;
+    private final Looks looks;
+    private final UnaryOperator<ClusterState> withPast;
+    private final Clock clock;
+    private final BooleanSupplier heldBack;
+
+    /// `withPast` adds what the bot remembers of the cluster. `heldBack` ends the wait for a missing fact.
+    GatedStarts(Plan plan, Looks looks, UnaryOperator<ClusterState> withPast, Clock clock, BooleanSupplier heldBack) {
+        this.plan = plan;
+        this.looks = looks;
+        this.withPast = withPast;
+        this.clock = clock;
+        this.heldBack = heldBack;
+    }
+
+    @Override
+    public Optional<StartVerdict> objection(Mark mark, Action action, Optional<ClusterState> current)
+            throws InterruptedException {
+        var start = request(mark, action);
+        // A new member has no data to read, so the step's own look is enough to let it through.
+        if (start.kind() == StartRequest.Kind.NEW_MEMBER
+                && current.filter(seen -> StartGate.verdict(start, seen) instanceof StartVerdict.Safe)
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        var wait = new Polling(clock, PATIENCE);
+        var objection = ask(mark, action, start);
+        // The readings of one look are not of one moment, so a single objection may come from a quorum that just
+        // formed.
+        for (var looked = 1;
+                objection.isPresent()
+                        && (looked == 1 || (objection.get() instanceof StartVerdict.Unknown && wait.more()))
+                        && !heldBack.getAsBoolean();
+                looked++) {
+            wait.pause();
+            objection = ask(mark, action, start);
+        }
+        looks.willAct(List.of(action));
+        return objection;
+    }
+
+    private Optional<StartVerdict> ask(Mark mark, Action action, StartRequest start) throws InterruptedException {
+        var seen = looks.atAll();
+        if (seen.unit(start.host())
+                .filter(unit -> !action.effects().startsEtcdOf(unit))
+                .isPresent()) {
+            return Optional.empty();
+        }
+        var verdict = StartGate.verdict(start, withPast.apply(looks.withAllData(seen)));
+        return switch (verdict) {
+            case StartVerdict.Safe _ -> Optional.empty();
+            case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isBack() || !plan.finishesUpgrade());
+            case StartVerdict.Unsafe _, StartVerdict.Unknown _ -> Optional.of(verdict);
+        };
+    }
+
+    private StartRequest request(Mark mark, Action action) {
+        var starts = new PlannedStarts(plan);
+        return mark.isBack() ? starts.undoing(mark.step(), action) : starts.now(mark.step(), action);
+    }
+
+    /// Returns the hosts on which the undone steps should have started etcd again and it is stopped, each with the
+    /// gate's present verdict on `start member`. `seen` must hold the stored data.
+    Map<Address, StartVerdict> leftStopped(Progress progress, ClusterState seen) {
+        var known = withPast.apply(seen);
+        var stopped = new TreeMap<Address, StartVerdict>();
+        IntStream.rangeClosed(Math.max(0, progress.mark().step()) + 1, progress.begun())
+                .filter(number -> !progress.left().contains(number))
+                .mapToObj(number -> plan.step(number).undo())
+                .flatMap(undo -> undo.restarts().stream())
+                .filter(host -> known.unit(host).filter(UnitFacts::stopped).isPresent())
+                .forEach(host -> stopped.put(host, StartGate.verdict(StartRequest.toRejoin(host, known), known)));
+        return stopped;
+    }
+}

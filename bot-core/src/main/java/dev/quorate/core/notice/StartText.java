@@ -1,0 +1,51 @@
+package dev.quorate.core.notice;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.StartVerdict;
+
+/// Says why a run did not start etcd on a host, and what to do next.
+public final class StartText {
+    private StartText() {}
+
+    /// For a run that halts at the start. It holds the cluster, so another plan needs `abort` first. The text has no
+    /// final period.
+    public static String halted(Address host, StartVerdict verdict) {
+        var text = "I did not start etcd on " + host + ". "
+                + switch (verdict) {
+                    case StartVerdict.Safe _ -> "Say `retry`.";
+                    case StartVerdict.Final last ->
+                        last.why() + " This plan did not announce that. " + last.instead()
+                                + " Then say `retry`. To finish the upgrade instead, say `abort`, and ask `diagnose`."
+                                + " The next card will announce it.";
+                    case StartVerdict.Unsafe(var reason, var why, var instead) ->
+                        switch (reason) {
+                            case DATA -> why + " End this run with `abort`. " + instead;
+                            case SETTINGS -> why + " " + instead + " Then say `retry`.";
+                        };
+                    case StartVerdict.Unknown(var why, _) ->
+                        why + " Ask `diagnose` for the cause. Then say `retry`.";
+                };
+        return text.substring(0, text.length() - 1);
+    }
+
+    /// The proof of an undo that has left etcd stopped, as a clause.
+    public static String skipped(Address host) {
+        return "etcd stays stopped on " + host + ", because I cannot start it safely";
+    }
+
+    /// For the end of an aborted run, in whole sentences with a leading space.
+    public static String afterAbort(Address host, StartVerdict verdict) {
+        var start = "ask `start member " + host + "`.";
+        return switch (verdict) {
+            case StartVerdict.Safe _ -> " To start etcd on " + host + ", " + start;
+            case StartVerdict.Final last -> " " + last.why() + " " + last.instead() + " To start it, " + start;
+            case StartVerdict.Unsafe(var reason, var why, var instead) ->
+                " " + why + " " + instead
+                        + switch (reason) {
+                            case DATA -> " Do not reboot " + host + " before that, because a boot starts etcd.";
+                            case SETTINGS -> " Then " + start;
+                        };
+            case StartVerdict.Unknown(var why, _) -> " " + why + " Ask `diagnose " + host + "`.";
+        };
+    }
+}

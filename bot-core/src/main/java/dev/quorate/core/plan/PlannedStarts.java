@@ -1,0 +1,159 @@
+package dev.quorate.core.plan;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartRequest.Kind;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Turns an action of a plan that may start etcd into the question for the gate. It reads only the steps, so
+/// it serves every runbook, and the stored plans of earlier releases too.
+public record PlannedStarts(Plan plan) {
+
+    /// The start that is about to be made at this step, going forward.
+    public StartRequest now(int number, Action action) {
+        return request(number, action, StartRequest.Pending.NOTHING);
+    }
+
+    /// The start of this step as planning sees it, while the steps before it are still to come.
+    public StartRequest foreseen(int number) {
+        var started = new HashSet<Address>();
+        var stopped = new HashSet<Address>();
+        var changed = new HashSet<Address>();
+        for (var step : before(number)) {
+            step.effects().host().ifPresent(host -> {
+                if (step.effects().stops()) {
+                    stopped.add(host);
+                    started.remove(host);
+                } else if (step.effects().runsUnit()) {
+                    started.add(host);
+                    stopped.remove(host);
+                    changed.add(host);
+                } else if (swapsData(step.action())) {
+                    changed.add(host);
+                }
+            });
+        }
+        var snapshot = plan.actions(Action.SendSnapshot.class)
+                .map(Action.SendSnapshot::fileName)
+                .findFirst();
+        return request(
+                number, plan.step(number).action(), new StartRequest.Pending(started, stopped, changed, snapshot));
+    }
+
+    /// The start that the undo of this step is about to make.
+    public StartRequest undoing(int number, Action action) {
+        var forward = now(number, action);
+        if (plan.risk() != Risk.DISASTER || isAlone(before(number))) {
+            return forward;
+        }
+        // A majority that served when the plan was made is put back as it was, without the copy that it lacked then.
+        var served = ClusterId.parse(plan.fingerprint().facts().getOrDefault("cluster", ""));
+        return new StartRequest(
+                forward.host(),
+                Kind.UNDO_RECOVERY,
+                served.or(() -> forward.cluster().filter(_ -> !plan.makesItAnew())),
+                forward.voters(),
+                served.isPresent() ? survivor().stream().collect(Collectors.toSet()) : Set.of(),
+                forward.fullAt(),
+                forward.pending());
+    }
+
+    private StartRequest request(int number, Action action, StartRequest.Pending pending) {
+        var host = action.effects().host().orElseThrow();
+        var done = before(number);
+        var members = plan.start();
+        for (var step : done) {
+            members = members.after(step.effects().quorum());
+        }
+        var kind = kind(number, action, members);
+        var voters =
+                kind == Kind.RESTORED ? plan.focus().size() : members.quorum().voters();
+        return new StartRequest(
+                host, kind, Optional.of(plan.clusterId()), voters, givenUp(done, kind), fullAt(done), pending);
+    }
+
+    private Kind kind(int number, Action action, Arithmetic members) {
+        var host = action.effects().host().orElseThrow();
+        var done = before(number);
+        if (action.change() instanceof Change.StandAlone
+                && (!isAlone(done) || members.seats().size() == 1)) {
+            return Kind.ALONE;
+        }
+        if (isNewMember(host, number)) {
+            return Kind.NEW_MEMBER;
+        }
+        if (done.stream().anyMatch(step -> step.effects().explains().contains(new Effects.Fact.Identity()))) {
+            return Kind.RESTORED;
+        }
+        return plan.risk() == Risk.DISASTER ? Kind.RECOVER : Kind.REJOIN;
+    }
+
+    /// A member is new from the start that finds its host empty until it votes.
+    private boolean isNewMember(Address host, int number) {
+        var first = IntStream.rangeClosed(1, Math.min(number, plan.steps().size()))
+                .filter(at -> plan.step(at).before() instanceof HostCheck.NoData(var empty, _)
+                        && empty.equals(host)
+                        && plan.step(at).effects().starts().isPresent())
+                .max();
+        return first.isPresent()
+                && (first.getAsInt() == number
+                        || plan.steps().stream()
+                                .skip(number - 1L)
+                                .anyMatch(step -> step.effects().quorum() instanceof Change.Promote(var url)
+                                        && plan.step(first.getAsInt())
+                                                .effects()
+                                                .quorum()
+                                                .equals(new Change.Start(url))));
+    }
+
+    /// A lone start gives up the old data of all others, until each has joined again. The plan that stops a majority
+    /// with less data gives up theirs in advance.
+    private Set<Address> givenUp(List<Step> done, Kind kind) {
+        var hosts = new HashSet<Address>();
+        if (isAlone(done) || (kind == Kind.ALONE && plan.start().quorum().holds())) {
+            plan.fingerprint().hosts().forEach(hosts::add);
+            survivor().ifPresent(hosts::remove);
+            done.stream()
+                    .dropWhile(step -> !(step.effects().quorum() instanceof Change.StandAlone))
+                    .filter(step -> step.effects().runsUnit())
+                    .forEach(step -> step.effects().host().ifPresent(hosts::remove));
+        }
+        return hosts;
+    }
+
+    private static long fullAt(List<Step> done) {
+        return done.stream()
+                .mapToLong(step -> step.after() instanceof RecoveryCheck.NoOldAlarm(var quota) ? quota : Long.MAX_VALUE)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private Optional<Address> survivor() {
+        return plan.steps().stream()
+                .filter(step -> step.effects().quorum() instanceof Change.StandAlone)
+                .flatMap(step -> step.effects().host().stream())
+                .findFirst();
+    }
+
+    private static boolean isAlone(List<Step> done) {
+        return done.stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
+    }
+
+    private List<Step> before(int number) {
+        return plan.steps().subList(0, Math.min(number - 1, plan.steps().size()));
+    }
+
+    private static boolean swapsData(Action action) {
+        return Stream.of(Action.SetAside.class, Action.PutBack.class, Action.RestoreData.class, Action.Mount.class)
+                .anyMatch(kind -> action.as(kind).isPresent());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorate.runbooks.steps;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.detect.StartGate;
+import dev.quorate.core.plan.Action;
+import dev.quorate.core.plan.HostCheck;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.PlannedStarts;
+import dev.quorate.core.plan.Risk;
+import dev.quorate.core.plan.Undo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Asks the gate about each start in a plan, as the run will. A plan that the gate would halt is refused, and one that
+/// makes an upgrade final says so on its card.
+public record StartReview(ClusterState seen, Plan plan) {
+
+    /// Returns the first start that the gate would refuse.
+    public Optional<StartVerdict.Unsafe> objection() {
+        return starts().flatMap(number ->
+                        forecast(number) instanceof StartVerdict.Unsafe unsafe ? Stream.of(unsafe) : Stream.empty())
+                .findFirst();
+    }
+
+    Planned planned() {
+        return objection()
+                .<Planned>map(new Refusals("I did not plan to " + plan.title() + ".")::forStart)
+                .orElseGet(() -> plan.finishesUpgrade()
+                        ? plan
+                        : starts().flatMap(number -> forecast(number) instanceof StartVerdict.Final last
+                                        ? Stream.of(announcing(number, last))
+                                        : Stream.empty())
+                                .findFirst()
+                                .orElse(plan));
+    }
+
+    /// A recovery has its own backup and its own point of no return. Any other plan gets both.
+    private Plan announcing(int number, StartVerdict.Final last) {
+        var steps = new ArrayList<>(plan.steps());
+        if (plan.step(number).undo() instanceof Undo.NotNeeded) {
+            steps.set(number - 1, plan.step(number).finishingUpgrade(last.to()));
+        }
+        if (seen.health() instanceof ClusterHealth.Clear health
+                && plan.risk() != Risk.DISASTER
+                && plan.actions(Action.SaveSnapshot.class).findAny().isEmpty()) {
+            steps.addFirst(new PlanContext(plan.ask(), seen, health).backup());
+        }
+        return plan.with(steps).remarking(List.of(Plan.FINAL_UPGRADE + last.why() + " " + last.instead()));
+    }
+
+    /// Leaves out a kubelet that is started for the node's other pods, after the plan has taken etcd's data away.
+    private Stream<Integer> starts() {
+        return IntStream.rangeClosed(1, plan.steps().size())
+                .filter(number -> plan.step(number).effects().runsUnit()
+                        && !(plan.step(number).before() instanceof HostCheck.Enabled(_, _, var enabled)
+                                && !enabled))
+                .boxed();
+    }
+
+    private StartVerdict forecast(int number) {
+        return StartGate.forecast(new PlannedStarts(plan).foreseen(number), seen);
+    }
+}
