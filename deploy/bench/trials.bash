@@ -6,20 +6,23 @@ source "$(dirname "${BASH_SOURCE[0]}")/../tools/prepare.bash"
 
 rounds=5
 markdown=no
+usage='[ROUNDS=5] [--markdown]'
 bot=''
 lab=${QUORATE_LAB_STATE:-/var/lib/quorate-lab}
 
 begin_trials() { # ARGUMENTS of the script
   local argument
-  for argument; do
-    case $argument in
-      --markdown) markdown=yes ;;
-      [1-9] | [1-9][0-9]) rounds=$argument ;;
-      *) stop 2 "usage: $0 [ROUNDS=5] [--markdown]" ;;
-    esac
-  done
+  for argument; do take_argument "$argument"; done
   prepare_trials 3
   start_bot
+}
+
+take_argument() { # ARGUMENT
+  case $1 in
+    --markdown) markdown=yes ;;
+    [1-9] | [1-9][0-9]) rounds=$1 ;;
+    *) stop 2 "usage: $0 $usage" ;;
+  esac
 }
 
 prepare_trials() { # CHOICES of the lab
@@ -34,7 +37,8 @@ prepare_trials() { # CHOICES of the lab
 }
 
 end_trials() {
-  [[ -z $bot ]] || kill "$bot" 2>/dev/null || true
+  # shellcheck disable=SC2046  # the bot, and the clients if there are any
+  kill $(jobs -p) 2>/dev/null || true
   hang_up
   deploy_lab down >/dev/null
   rm -rf "$work"
@@ -79,23 +83,40 @@ asked() { # ASK: the plan that alice gets
   echo "$plan"
 }
 
-# Measures from `running` to the closing summary, by the bot's own clock.
-approved_run() { # PERSON COMMAND
+# Prints the times of `running` and of the closing summary in milliseconds, by the bot's own clock.
+approved_span() { # PERSON COMMAND
   chat --as "$1" --json -c "$2" --timeout 3600 >"$work/run.json" || stop 1 "the run failed: $(tail -n 3 "$work/run.json")"
-  jq -rs '[.[] | select(.kind == "run") | .at] | .[0], .[-1]' "$work/run.json" | {
-    read -r from
-    read -r to
-    echo $(($(date -d "$to" +%s%3N) - $(date -d "$from" +%s%3N)))
-  }
+  jq -rs '[.[] | select(.kind == "run") | .at] | .[0], .[-1]' "$work/run.json" | date -f - +%s%3N | paste -sd' '
 }
 
-await() { # COMMAND...: retries until it succeeds
-  local tries
-  for ((tries = 0; tries < 300; tries++)); do
-    "$@" && return
+approved_run() { # PERSON COMMAND: prints how many milliseconds the run took
+  local span
+  span=$(approved_span "$@") || exit
+  echo $((${span#* } - ${span% *}))
+}
+
+# Prints for each step of the last run its milliseconds since the step before, and its title.
+step_times() {
+  jq -rs --slurpfile asked "$work/ask.json" '
+    def ms: (.[:19] + "Z" | fromdate) * 1000 + ("0" + .[19:-1] | tonumber * 1000 | floor);
+    first($asked[] | select(.kind == "plan")).steps as $steps
+    | [first(.[] | select(.kind == "run")), (.[] | select(.kind == "step" and .state == "verified"))] as $ends
+    | range(1; $ends | length)
+    | "\(($ends[.].at | ms) - ($ends[. - 1].at | ms)) \($steps[$ends[.].step - 1].title)"' "$work/run.json"
+}
+
+slowest_steps() {
+  printf "| Quorate's slowest steps | mean ms |\n|---|---|\n"
+  awk -v rounds="$rounds" '{ took = $1; $1 = ""; sum[$0] += took } END { for (title in sum) print int(sum[title] / rounds) title }' "$work/steps" \
+    | sort -rn | sed -n '1,10s/\([0-9]*\) \(.*\)/| \2 | \1 |/p'
+}
+
+await() { # COMMAND...: retries until it succeeds, for at most five minutes
+  local end=$((SECONDS + 300))
+  until "$@"; do
+    ((SECONDS < end)) || stop 1 "waited in vain: $*"
     sleep 0.05
   done
-  stop 1 "waited in vain: $*"
 }
 
 # Writes the wiki page's drop-in for a member that joins the others in this list.

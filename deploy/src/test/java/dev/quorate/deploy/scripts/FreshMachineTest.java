@@ -1,5 +1,6 @@
 package dev.quorate.deploy.scripts;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -37,6 +38,7 @@ final class FreshMachineTest {
         Files.createFile(temporary.resolve("deploy/target/lib/deploy-0.1.0.jar"));
         program("deploy/lab", "echo lab \"$@\"; mkdir -p \"$QUORATE_LAB_STATE\"");
         program("deploy/quorate", SERVES);
+        program("deploy/testbed/benchmarks", "exit 0");
         program("bin/shellcheck", "exit 0");
         program("bin/go", "exit 0");
         program("bin/jq", "exit 0");
@@ -99,7 +101,7 @@ final class FreshMachineTest {
         assertThat(ended.said())
                 .contains("-Dtest.excludedGroups=patient ", "LEFT OUT", "deploy/test all")
                 .doesNotContain("-Plong")
-                .endsWith("\n7 passed, 0 failed\n");
+                .endsWith("\n8 passed, 0 failed\n");
     }
 
     @Test
@@ -109,7 +111,7 @@ final class FreshMachineTest {
                 .containsPattern("-Plab .* -Dtest.excludedGroups= ")
                 .contains("-Plong", "deploy/testbed/diagnoses")
                 .doesNotContain("LEFT OUT")
-                .endsWith("\n10 passed, 0 failed\n");
+                .endsWith("\n11 passed, 0 failed\n");
     }
 
     @Test
@@ -123,7 +125,36 @@ final class FreshMachineTest {
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.said())
                 .contains("installed\nlost\nFAILED: deploy/testbed/proof --short\ndiagnosed\n")
-                .endsWith("\n6 passed, 1 failed\n");
+                .endsWith("\n7 passed, 1 failed\n");
+    }
+
+    @Test
+    void every_benchmark_is_run_and_one_that_fails_fails_the_test_command() throws IOException, InterruptedException {
+        withBenchmarks();
+        program("deploy/bench/new", "# Smallest run: 1\n# Smallest run: 2 --large\necho rotten; [ $# = 1 ]");
+        var ended = test();
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.said())
+                .containsPattern("ok, \\d+ s: deploy/bench/new 1\n")
+                .containsPattern("FAILED, \\d+ s: deploy/bench/new 2 --large\nrotten\n")
+                .contains("failed: each benchmark works");
+    }
+
+    @Test
+    void a_benchmark_without_a_smallest_run_fails_the_test_command() throws IOException, InterruptedException {
+        withBenchmarks();
+        program("deploy/bench/new", "exit 0");
+        assertThat(test().said()).contains("deploy/bench/new is never tested", "failed: each benchmark works");
+    }
+
+    private void withBenchmarks() throws IOException {
+        Files.createDirectories(temporary.resolve("deploy/testbed/real-clients.d"));
+        for (var name : new String[] {"testbed/benchmarks", "testbed/real-clients.d/fetch.bash"}) {
+            Files.copy(scripts.resolve(name), temporary.resolve("deploy").resolve(name), REPLACE_EXISTING);
+        }
+        Files.createDirectories(temporary.resolve("cache/quorate/kubernetes-1.34.3"));
+        program("cache/quorate/kubernetes-1.34.3/kube-apiserver", "exit 0");
+        program("deploy/lab", "[ \"$3\" != timeout ] || { shift 2; exec \"$@\"; }");
     }
 
     @Test
