@@ -54,10 +54,6 @@ final class StepRunner implements AutoCloseable {
     /// How often a wait for a blocked member reports that its reason has changed.
     private static final int MOST_TOLD = 5;
 
-    /// The delays after each "not now" from etcd: 18 s in all. The usual cause is that a peer must be connected for
-    /// five seconds before etcd allows an add. Each second here is noticeable in every recovery.
-    private static final List<Integer> DEFERRAL_SECONDS = List.of(2, 1, 1, 1, 1, 3, 4, 5);
-
     private final Plan plan;
     private final RunId run;
     private final Ledger ledger;
@@ -71,6 +67,7 @@ final class StepRunner implements AutoCloseable {
     private final Comeback comeback;
     private final Reboots reboots;
     private final Halts halts;
+    private final Deferrals deferrals;
     /// Whether the check that has just failed will not hold by waiting.
     private boolean hopeless;
     /// The wait for a step's unmet precondition. It spans several iterations of the run loop.
@@ -93,6 +90,7 @@ final class StepRunner implements AutoCloseable {
         this.gate =
                 new GatedStarts(plan, looks, seen -> past.recall(seen, cluster.inventory()), clock, this::isHeldBack);
         this.executor = new ActionExecutor(cluster, gate);
+        this.deferrals = new Deferrals(clock);
         this.trials = new TrialGate(plan, new Trials(cluster.etcd(), cluster.hosts()), clock);
         this.hostLog = new HostLogRecorder(run, cluster.hosts(), ledger, store.spool());
         this.halts = new Halts(run, ledger, new DetailedLook(cluster, clock));
@@ -411,13 +409,13 @@ final class StepRunner implements AutoCloseable {
     }
 
     private boolean deferred(Mark mark, String why) throws InterruptedException {
-        var deferrals = ledger.progress(run).deferrals();
-        if (deferrals >= DEFERRAL_SECONDS.size()) {
-            return go(new RunEvent.Failed(mark, why + ", " + (deferrals + 1) + " times", false));
+        var earlier = ledger.progress(run).deferrals();
+        var pause = deferrals.after(earlier);
+        if (pause.isEmpty()) {
+            return go(new RunEvent.Failed(mark, why + ", " + (earlier + 1) + " times", false));
         }
-        var pause = Duration.ofSeconds(DEFERRAL_SECONDS.get(deferrals));
-        go(new RunEvent.Deferred(mark, why, pause));
-        clock.pause(pause);
+        go(new RunEvent.Deferred(mark, why, pause.get()));
+        clock.pause(pause.get());
         return true;
     }
 
@@ -445,6 +443,9 @@ final class StepRunner implements AutoCloseable {
     }
 
     private boolean verified(Mark mark, String words, ClusterState seen, boolean already) throws InterruptedException {
+        if (plan.step(mark.step()).effects().starts().isPresent()) {
+            deferrals.memberIsUp();
+        }
         hostLog.end(mark);
         var visited = seen.hosts().stream()
                 .filter(host -> !host.evidence().at().isBefore(seen.at()))

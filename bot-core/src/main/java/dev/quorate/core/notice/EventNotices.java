@@ -54,7 +54,8 @@ public final class EventNotices {
                         now,
                         mark,
                         Notice.StepState.DEFERRED,
-                        "not yet: " + Sentences.ended(why) + " Next try in " + pause.toSeconds() + " s."));
+                        "not yet: " + Sentences.ended(why) + " Next try in " + Math.ceilDiv(pause.toMillis(), 1000)
+                                + " s."));
             case RunEvent.Unknown(var mark, var why) ->
                 List.of(step(
                         now,
