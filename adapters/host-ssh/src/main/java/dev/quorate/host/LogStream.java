@@ -31,6 +31,9 @@ final class LogStream implements StreamDrainer.Condition {
 
     private final CommittedEntries entries;
     private final V2Entries v2 = new V2Entries();
+    private final UnbrokenEntries unbroken = new UnbrokenEntries();
+    private boolean hasSnapshot;
+    private long zeros;
 
     LogStream() {
         this(CommittedEntries.writes());
@@ -74,7 +77,15 @@ final class LogStream implements StreamDrainer.Condition {
     /// Returns empty if the database is missing or unreadable.
     Optional<DatabaseEnd> database() {
         var isWhole = reading.filter(WalEnd.Found.class::isInstance).isPresent();
-        return database.map(stored -> isWhole ? stored.logged(entries.last(stored.index())) : stored);
+        return database.map(stored ->
+                isWhole ? stored.logged(entries.last(stored.index())).reproducible(isReproducible(stored)) : stored);
+    }
+
+    /// Entries that committing the log will write again count as replaced already.
+    private boolean isReproducible(DatabaseEnd stored) {
+        return hasSnapshot
+                || (unbroken.reach(stored.index())
+                        && tail.filter(end -> end.rewritten().isEmpty()).isPresent());
     }
 
     @Override
@@ -101,8 +112,11 @@ final class LogStream implements StreamDrainer.Condition {
 
     private void take(String line) {
         begun |= line.endsWith("begun");
+        hasSnapshot |= line.equals("snapshot");
         if (line.startsWith("file ")) {
             WalFile.parse(line.substring("file ".length())).ifPresent(files::add);
+        } else if (line.matches("zeros \\d{1,18}")) {
+            zeros = Long.parseLong(line.substring("zeros ".length()));
         }
     }
 
@@ -119,10 +133,12 @@ final class LogStream implements StreamDrainer.Condition {
     private Optional<WalEnd.Reading> unpack(InputStream packed) throws IOException {
         try {
             // Not closed, because that would close the channel's stream before the rest of it is read.
-            var log = new BufferedInputStream(new GZIPInputStream(packed, BUFFER), BUFFER);
+            var sent = new BufferedInputStream(new GZIPInputStream(packed, BUFFER), BUFFER);
+            var log = new ZeroPadded(sent, zeros);
             var found = WalEnd.read(log, files, end -> tail = Optional.of(end), record -> {
                 entries.note(record);
                 v2.note(record);
+                unbroken.note(record);
             });
             var more = log.transferTo(OutputStream.nullOutputStream());
             return found instanceof WalEnd.Found && more > 0 ? Optional.empty() : Optional.of(found);

@@ -1,8 +1,9 @@
-# copy-data.sh DIRECTORY SUFFIX: copies DIRECTORY/member to DIRECTORY/member.SUFFIX and puts the checksums of all its files
+# copy-data.sh DIRECTORY SUFFIX: copies DIRECTORY/member to DIRECTORY/member.SUFFIX and puts the checksums of its files
 # into DIRECTORY/member.SUFFIX.sha256, which gets its name last: where it is, the copy is whole. Exit 3: no, and nothing
 # was changed; 4: the copy has its name and its checksums do not yet, saying it again gives it to them.
 suffix=$2
-checksums() { as_owner sh -c 'cd -- "$0" && find . -type f -print0 | sort -z | xargs -0r sha256sum -- > "$1"' "$1" "$2"; }
+# 0.tmp or 1.tmp is 64 MB of space for etcd's next log file, and holds no data.
+checksums() { as_owner sh -c 'cd -- "$0" && find . -type f ! -name "[01].tmp" -print0 | sort -z | xargs -0r sha256sum -- > "$1"' "$1" "$2"; }
 fits() { as_owner sh -c 'cd -- "$0" && sha256sum --check --status -- "$1"' "$1" "$2"; }
 # Byte by byte, which is as sure as a second round of checksums and takes a fifth of its time; diff is not on every host.
 same() { if command -v diff > /dev/null; then as_owner diff -rq --no-dereference -- "$from" "$part" > /dev/null; else fits "$part" "$part.sha256"; fi; }
@@ -43,8 +44,17 @@ copy() { # FOLDER UNUSED-FOLDER
     trap 'exit 3' HUP INT TERM
     as_owner rm -rf -- "$part" "$part.sha256"
     # A log segment is 64 MB from its first entry on, nearly all of it zeros: as holes they cost neither space nor the sync.
-    as_owner cp -a --sparse=always -- "$from" "$part" || no "$from could not be copied whole; nothing of it was kept"
-    checksums "$from" "$part.sha256" || no "the checksums of $from could not be written; nothing was kept"
+    # The checksums only read the original, so they are made meanwhile. In a subshell, whose end comes before our traps.
+    (
+      checksums "$from" "$part.sha256" &
+      as_owner cp -a --sparse=always -- "$from" "$part" || { wait; exit 1; }
+      wait $! || exit 2
+    )
+    case $? in
+      0) ;;
+      2) no "the checksums of $from could not be written; nothing was kept" ;;
+      *) no "$from could not be copied whole; nothing of it was kept" ;;
+    esac
     same || no "the copy of $from differs from it; nothing of it was kept"
     as_owner sync -f -- "$part.sha256" || no "the copy of $from could not be brought to the disk; nothing of it was kept"
     trap '' HUP INT TERM

@@ -1,7 +1,8 @@
 # log-end.sh DIRECTORY COUNT USE: how far the data of the member in DIRECTORY goes. Changes nothing. Where USE is
 # `stopped`, only that of one that no process runs. Prints `begun`;
 # where there is a database, `database BYTES` and what it is asked for of it; a line `file NAME BYTES` for each of the last
-# COUNT files of the write-ahead log, an empty line, and all of them as one gzip stream: 64 MB of a log are mostly zeros.
+# COUNT files of the write-ahead log, `snapshot` if a start would begin at one, an empty line, and all the files as one gzip
+# stream. With a line `zeros BYTES`, that many zeros at the end of the stream are left out.
 # With a fourth argument INDEX it leaves the database out, and sends the files that may hold that entry and its commit.
 # With `replayed` as INDEX, it sends those that the next start reads: all since the newest snapshot.
 # Exit 3: no.
@@ -55,5 +56,16 @@ if [ -f "$database" ] && [ -z "$index" ]; then
 fi
 
 for log; do echo "file ${log##*/} $(stat -L -c %s -- "$log")"; done
+for snapshot in "$directory"/member/snap/????????????????-????????????????.snap; do :; done
+[ ! -f "$snapshot" ] || echo snapshot
+# etcd allocates 64 MB for a file at once. Comparing its unused end takes a tenth of the time of packing it. Without cmp,
+# all is sent.
+size=$(stat -L -c %s -- "$log")
+for used in 262144 2097152 8388608 33554432; do
+  [ "$used" -lt "$size" ] && cmp -s -i "$used:0" -n $((size - used)) -- "$log" /dev/zero 2>/dev/null || continue
+  printf 'zeros %d\n\n' $((size - used))
+  { while [ $# -gt 1 ]; do cat -- "$1"; shift; done; head -c "$used" -- "$1"; } | gzip -1
+  exit
+done
 echo
 cat -- "$@" | gzip -1

@@ -171,6 +171,14 @@ final class CopyDataTest {
     }
 
     @Test
+    void the_space_for_the_next_log_file_is_copied_and_gets_no_checksum() throws Exception {
+        Files.writeString(data.resolve("member/wal/0.tmp"), "");
+        assertThat(copy().status()).isZero();
+        assertThat(data.resolve("member.x1/wal/0.tmp")).exists();
+        assertThat(manifest()).containsOnlyKeys("snap/db", "wal/0.wal", "wal/1.wal");
+    }
+
+    @Test
     void odd_names_of_files_do_no_harm() throws Exception {
         Files.writeString(data.resolve("member/snap/a\nb \\ 'c' $(reboot) -rf"), "odd");
         assertThat(copy().status()).isZero();

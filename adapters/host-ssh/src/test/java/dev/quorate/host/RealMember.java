@@ -80,12 +80,16 @@ final class RealMember implements AutoCloseable {
                 .path("header")
                 .path("member_id")
                 .asText();
-        post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + freePort() + "\"]}");
+        addAbsentVoter();
         unanswered("/v3/cluster/member/remove", "{\"ID\":\"" + own + "\"}");
         unanswered(
                 "/v3/kv/put",
                 "{\"key\":\"" + base64(key.getBytes(StandardCharsets.UTF_8)) + "\",\"value\":\"" + base64(value)
                         + "\"}");
+    }
+
+    void addAbsentVoter() throws IOException, InterruptedException {
+        post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:" + freePort() + "\"]}");
     }
 
     private void unanswered(String path, String body) {

@@ -29,7 +29,7 @@ final class WalWriter {
         return entry(term, index, data);
     }
 
-    private WalWriter entry(long term, long index, byte[] data) {
+    WalWriter entry(long term, long index, byte[] data) {
         return record(2, message(0x10, term, 0x18, index).bytes(0x22, data));
     }
 

@@ -17,6 +17,8 @@ import java.util.Set;
 /// - `lastWrite`: the last entry of its member's log that writes keys and is known to be committed
 /// - `bytes`: the size that counts against the quota; 0 if unknown
 /// - `clusterVersion`: the version that the members had agreed on when it was written
+/// - `reproducible`: a new member would get exactly this data. Either the log begins at a snapshot, so that etcd sends
+///   the database, or the log still has every entry that was applied. False if that is not known
 public record DatabaseEnd(
         long revision,
         long index,
@@ -27,7 +29,8 @@ public record DatabaseEnd(
         boolean growing,
         Optional<LogEntry> lastWrite,
         long bytes,
-        Optional<Version> clusterVersion) {
+        Optional<Version> clusterVersion,
+        boolean reproducible) {
     public DatabaseEnd {
         learners = Set.copyOf(learners);
         alarms = alarms.stream().sorted().toList();
@@ -35,7 +38,7 @@ public record DatabaseEnd(
 
     public DatabaseEnd(
             long revision, long index, Optional<StoredChange> newest, Shared shared, Set<MemberId> learners) {
-        this(revision, index, newest, shared, learners, List.of(), false, Optional.empty(), 0, Optional.empty());
+        this(revision, index, newest, shared, learners, List.of(), false, Optional.empty(), 0, Optional.empty(), false);
     }
 
     public DatabaseEnd(long revision, long index, Optional<StoredChange> newest, Shared shared) {
@@ -52,35 +55,91 @@ public record DatabaseEnd(
 
     public DatabaseEnd with(Shared found) {
         return new DatabaseEnd(
-                revision, index, newest, found, learners, alarms, growing, lastWrite, bytes, clusterVersion);
+                revision,
+                index,
+                newest,
+                found,
+                learners,
+                alarms,
+                growing,
+                lastWrite,
+                bytes,
+                clusterVersion,
+                reproducible);
     }
 
     public DatabaseEnd with(Set<MemberId> found) {
         return new DatabaseEnd(
-                revision, index, newest, shared, found, alarms, growing, lastWrite, bytes, clusterVersion);
+                revision,
+                index,
+                newest,
+                shared,
+                found,
+                alarms,
+                growing,
+                lastWrite,
+                bytes,
+                clusterVersion,
+                reproducible);
     }
 
     public DatabaseEnd alarmed(List<Alarm> found) {
         return new DatabaseEnd(
-                revision, index, newest, shared, learners, found, growing, lastWrite, bytes, clusterVersion);
+                revision,
+                index,
+                newest,
+                shared,
+                learners,
+                found,
+                growing,
+                lastWrite,
+                bytes,
+                clusterVersion,
+                reproducible);
     }
 
     public DatabaseEnd grown() {
         return new DatabaseEnd(
-                revision, index, newest, shared, learners, alarms, true, lastWrite, bytes, clusterVersion);
+                revision,
+                index,
+                newest,
+                shared,
+                learners,
+                alarms,
+                true,
+                lastWrite,
+                bytes,
+                clusterVersion,
+                reproducible);
     }
 
     public DatabaseEnd logged(Optional<LogEntry> found) {
         return new DatabaseEnd(
-                revision, index, newest, shared, learners, alarms, growing, found, bytes, clusterVersion);
+                revision, index, newest, shared, learners, alarms, growing, found, bytes, clusterVersion, reproducible);
     }
 
     public DatabaseEnd withSize(long found) {
         return new DatabaseEnd(
-                revision, index, newest, shared, learners, alarms, growing, lastWrite, found, clusterVersion);
+                revision,
+                index,
+                newest,
+                shared,
+                learners,
+                alarms,
+                growing,
+                lastWrite,
+                found,
+                clusterVersion,
+                reproducible);
     }
 
     public DatabaseEnd withClusterVersion(Optional<Version> found) {
-        return new DatabaseEnd(revision, index, newest, shared, learners, alarms, growing, lastWrite, bytes, found);
+        return new DatabaseEnd(
+                revision, index, newest, shared, learners, alarms, growing, lastWrite, bytes, found, reproducible);
+    }
+
+    public DatabaseEnd reproducible(boolean found) {
+        return new DatabaseEnd(
+                revision, index, newest, shared, learners, alarms, growing, lastWrite, bytes, clusterVersion, found);
     }
 }

@@ -71,6 +71,7 @@ final class Canonical {
                     CureCheck _,
                     RestartCheck _,
                     RecoveryCheck.DownWithMore _,
+                    RecoveryCheck.Reproducible _,
                     RecoveryCheck.MayServe _,
                     RecoveryCheck.NoOldAlarm _,
                     RecoveryCheck.AllBack _,

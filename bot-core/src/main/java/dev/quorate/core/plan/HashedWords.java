@@ -95,6 +95,8 @@ final class HashedWords {
         return switch (check) {
             case RecoveryCheck.DownWithMore(var member, _, var others) ->
                 "member " + member + " is still down and holds data that " + others + " lack";
+            case RecoveryCheck.Reproducible(var host) ->
+                "the log on " + host + " is committed to its end, and new members will get all its data";
             case RecoveryCheck.MayServe(var member, var host) ->
                 "member " + member + " answers, or runs on " + host + " where I cannot ask it";
             case RecoveryCheck.StartedWith(var settings) -> of(settings) + ", and it is started";

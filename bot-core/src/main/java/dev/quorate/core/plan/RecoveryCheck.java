@@ -101,6 +101,35 @@ public sealed interface RecoveryCheck extends Check {
         }
     }
 
+    /// The log is committed to its end, and the members that join will get all of the database. Checked while etcd is
+    /// fenced, by a plan that takes no snapshot for them.
+    record Reproducible(Address host) implements RecoveryCheck {
+        @Override
+        public String words() {
+            return new DataCheck.LogCommitted(host).words() + ", and new members will get all its data";
+        }
+
+        @Override
+        public Set<Detail> details() {
+            return Set.of(Detail.STORED_DATA);
+        }
+
+        @Override
+        public Verdict on(ClusterState seen) {
+            var committed = new DataCheck.LogCommitted(host).on(seen);
+            var isReproducible = seen.facts(host)
+                    .flatMap(HostView.Facts::data)
+                    .flatMap(HostView.DataDirectory::database)
+                    .filter(DatabaseEnd::reproducible)
+                    .isPresent();
+            return committed instanceof Verdict.Not || isReproducible
+                    ? committed
+                    : Verdict.never("the database on " + host + " may now hold changes that its log lacks, and new"
+                            + " members would miss them. End this run with `abort`, and ask again for a plan that"
+                            + " sends them the database");
+        }
+    }
+
     /// Clients may be writing to the member: it answers, or its unit is up and only the bot does not get through.
     record MayServe(MemberId member, Address host) implements RecoveryCheck {
         @Override

@@ -327,6 +327,18 @@ class CheckTest {
                         "not",
                         "committed up to 8"),
                 row(
+                        "joiners will get all data",
+                        new RecoveryCheck.Reproducible(Scene.address(1)),
+                        both(298, 10).host(1, host -> host.database = host.database.map(end -> end.reproducible(true))),
+                        "holds",
+                        "index 10"),
+                row(
+                        "joiners may not",
+                        new RecoveryCheck.Reproducible(Scene.address(1)),
+                        both(298, 10),
+                        "never",
+                        "changes that its log lacks"),
+                row(
                         "nobody has more",
                         new DataCheck.HoldsMost(Scene.address(2), List.of(Scene.address(1))),
                         both(298, 297),

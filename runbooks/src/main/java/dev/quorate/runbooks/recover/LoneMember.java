@@ -1,7 +1,9 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.plan.Action;
@@ -28,6 +30,26 @@ import java.util.List;
 ///
 /// - `forced`: the override with force-new-cluster
 record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides forced) {
+    /// Whether only a new snapshot makes sure that joiners get all data. It costs a restart of the lone member, and
+    /// most joiners then wait 7 s for the answer to their first request, which the snapshot has swallowed. etcd 2
+    /// starts from a backup. A container is restarted anyway, because it keeps its flags.
+    static boolean needsSnapshot(LostCluster cluster, Survivor chosen) {
+        var isReproducible = chosen.place()
+                .host()
+                .facts()
+                .data()
+                .flatMap(HostView.DataDirectory::database)
+                .filter(DatabaseEnd::reproducible)
+                .isPresent();
+        return cluster.generation() == Generation.V3
+                && (!isReproducible || chosen.place().unit().container().isPresent());
+    }
+
+    /// If so, the step that commits the log verifies again that no snapshot is needed.
+    boolean reliesOnItsLog() {
+        return !isOld() && !needsSnapshot(cluster, chosen);
+    }
+
     Step copy() {
         return HostSteps.copy(place(), copySuffix(), Risk.DISASTER);
     }
@@ -40,7 +62,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                 at().value(),
                 copied(),
                 new Action.CommitLog(at(), place().data()),
-                new DataCheck.LogCommitted(at()),
+                reliesOnItsLog() ? new RecoveryCheck.Reproducible(at()) : new DataCheck.LogCommitted(at()),
                 putCopyBack("restore the backup on " + at()),
                 120);
     }
@@ -93,7 +115,7 @@ record LoneMember(Ask ask, LostCluster cluster, Survivor chosen, Overrides force
                         ? PodSteps.restart(place(), forced, cluster.peerUrl(place()), alone(), Risk.DISASTER)
                         : HostSteps.asBefore(place(), forced, alone(), Risk.CHANGING));
         steps.add(steps.removeLast().sealing("the backup lacks the writes made since " + at() + " started alone"));
-        if (!isOld() && !pod) {
+        if (needsSnapshot(cluster, chosen) && !pod) {
             steps.addAll(HostSteps.restartWithCurrentSettings(place(), alone()));
         }
         return steps;

@@ -43,7 +43,11 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .refusal()
                 .or(this::room)
                 .<Planned>map(refusal -> refusal)
-                .orElseGet(() -> Overrides.standingAlone(refusals, chosen.place(), Stamp.of(cluster.seen()))
+                .orElseGet(() -> Overrides.standingAlone(
+                                refusals,
+                                chosen.place(),
+                                LoneMember.needsSnapshot(cluster, chosen),
+                                Stamp.of(cluster.seen()))
                         .asPlan(forced -> joined(forced, others(), List.of())));
     }
 
@@ -102,7 +106,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                     new HostCheck.Fenced(at(), chosen.place().unit().name()),
                     Risk.DISASTER));
         }
-        if (commitsLog()) {
+        if (commitsLog() || lone.reliesOnItsLog()) {
             steps.add(lone.commitLog());
         }
         steps.addAll(lone.start());

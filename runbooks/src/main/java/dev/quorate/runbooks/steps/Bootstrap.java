@@ -1,6 +1,5 @@
 package dev.quorate.runbooks.steps;
 
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.Url;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +26,10 @@ public record Bootstrap(List<Seat> others, String name, List<Url> own) {
 
     /// Returns the settings for starting a one-member cluster. etcd then drops the uncommitted end of the log, but
     /// keeps what its database has already applied from it. A member that joined from that log would lack those
-    /// changes. So an immediate snapshot truncates the log, and joiners get the database. etcd 2 starts from a
-    /// backup.
-    static SortedMap<String, String> alone(Generation generation) {
+    /// changes. `withSnapshot` truncates the log at once, so that after a restart joiners get the database.
+    static SortedMap<String, String> alone(boolean withSnapshot) {
         var settings = new TreeMap<>(Map.of("ETCD_FORCE_NEW_CLUSTER", "true"));
-        if (generation == Generation.V3) {
+        if (withSnapshot) {
             settings.put("ETCD_SNAPSHOT_COUNT", "1");
         }
         return settings;

@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Sighting;
@@ -150,7 +149,7 @@ public final class ByHand {
 
     private void recover(Address from, List<Seat> seats) {
         var copy = "$DATA/member." + Stamp.suffix(seen) + "-copy";
-        var alone = Bootstrap.alone(Generation.V3);
+        var alone = Bootstrap.alone(true);
         lines.add("If most members still have their data, repair the network or start them, and stop here");
         lines.add("On " + hosts(seats) + ": `" + HandCommands.REVISION
                 + "`. A host that you cannot reach must be off and stay off");

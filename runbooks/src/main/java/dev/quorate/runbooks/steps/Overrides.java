@@ -71,14 +71,14 @@ public record Overrides(String path, String content, Optional<Companion> compani
                 : made;
     }
 
-    /// The settings to start alone from the data that is there.
-    public static Made standingAlone(Refusals refusals, EtcdHost place, String stamp) {
+    /// The settings to start alone from the data that is there. `withSnapshot` makes etcd take one at once.
+    public static Made standingAlone(Refusals refusals, EtcdHost place, boolean withSnapshot, String stamp) {
         var at = place.address();
         var unit = place.unit();
         if (isUnread(unit)) {
             return unread(refusals, at, unit);
         }
-        var settings = Bootstrap.alone(place.version().generation());
+        var settings = Bootstrap.alone(withSnapshot);
         if (unit.container().isPresent()) {
             return withTime(
                     place,

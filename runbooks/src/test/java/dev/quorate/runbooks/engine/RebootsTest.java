@@ -53,8 +53,17 @@ class RebootsTest {
 
     private static final Operation REPLACE = Operation.onThree("replace member 10.0.1.2", bot -> bot.cluster.wipe(2));
 
-    private static final Set<String> COMMON =
-            Set.of(REPLACE.name(), "restore cluster from latest", "MOVE_LEADER", "RECOVER_LONE_SURVIVOR");
+    private static final Operation RECOVER_WITHOUT_RESTART = Operation.onThree("recover cluster from 10.0.1.1", bot -> {
+        Story.RECOVER_LONE_SURVIVOR.inject(bot.cluster);
+        bot.interceptor.logsAreWhole = true;
+    });
+
+    private static final Set<String> COMMON = Set.of(
+            REPLACE.name(),
+            RECOVER_WITHOUT_RESTART.name(),
+            "restore cluster from latest",
+            "MOVE_LEADER",
+            "RECOVER_LONE_SURVIVOR");
 
     static Stream<Operation> common() {
         return operations().filter(operation -> COMMON.contains(operation.name()));
@@ -64,6 +73,7 @@ class RebootsTest {
         return Stream.concat(
                 Stream.of(
                         REPLACE,
+                        RECOVER_WITHOUT_RESTART,
                         Operation.onThree("restart member 10.0.1.2", _ -> {}),
                         Operation.onThree("restore cluster from latest", bot -> {
                             bot.runs("save snapshot");

@@ -67,6 +67,9 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     /// What every directory that was set aside holds, if the test needs more than the simulation keeps.
     public volatile Optional<DatabaseEnd> setAside = Optional.empty();
 
+    /// Whether the logs of stopped members show that they have every entry that was applied.
+    public volatile boolean logsAreWhole;
+
     /// What happens right before the files of a running member are read, each time.
     public volatile Interference beforeReading = () -> {};
 
@@ -210,6 +213,14 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
                 .collect(Collectors.toMap(
                         probe -> probe,
                         probe -> Objects.requireNonNullElse(firstAnswers.remove(probe), answers.get(probe))));
+    }
+
+    @Override
+    public LogRead readLog(Address host, String dataDirectory, Duration deadline) {
+        var read = cluster.readLog(host, dataDirectory, deadline);
+        return read instanceof LogRead.Read(var end, var database)
+                ? new LogRead.Read(end, database.map(stored -> stored.reproducible(logsAreWhole)))
+                : read;
     }
 
     @Override

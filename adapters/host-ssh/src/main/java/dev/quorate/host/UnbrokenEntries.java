@@ -1,0 +1,37 @@
+package dev.quorate.host;
+
+import dev.quorate.core.database.ProtoFields;
+
+/// Follows a log's records and finds out whether it still has every entry that its member ever applied. A start with
+/// force-new-cluster drops entries and keeps their effect on the database. It then uses their indexes again, and
+/// removes the other members without a request.
+final class UnbrokenEntries {
+    private static final long CONF_CHANGE = 1;
+    private static final long REMOVE_NODE = 1;
+
+    private long last;
+    private boolean broken;
+
+    /// `raftpb.Entry{Type=1, Index=3, Data=4}`.
+    void note(WalRecords.Whole record) {
+        if (record.type() == WalEnd.ENTRY) {
+            var entry = ProtoFields.ofStart(record.start());
+            broken |= entry.number(3) != last + 1 || isForced(entry);
+            last = entry.number(3);
+        }
+    }
+
+    /// Whether the entries go from the first one to this index, and none has replaced another.
+    boolean reach(long index) {
+        return !broken && last >= index;
+    }
+
+    /// `raftpb.ConfChange{ID=1, Type=2}`. The id is that of the request.
+    private static boolean isForced(ProtoFields entry) {
+        if (entry.number(1) != CONF_CHANGE) {
+            return false;
+        }
+        var change = ProtoFields.ofStart(entry.bytes(4));
+        return change.number(2) == REMOVE_NODE && change.number(1) == 0;
+    }
+}

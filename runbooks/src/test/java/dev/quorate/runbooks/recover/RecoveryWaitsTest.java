@@ -1,0 +1,83 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.rehearsal.SimulatedCluster.Failure;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/// The waits of a recovery: a snapshot and a restart of the lone member only where joiners need them, and etcd's five
+/// seconds no longer than they last.
+class RecoveryWaitsTest {
+    private static final String ASK = "recover cluster from 10.0.1.1";
+    private static final String RESTART = "Reload Fence";
+
+    private static void loseQuorum(RehearsalBot bot) {
+        bot.cluster.kill(1);
+        bot.cluster.wipe(2);
+        bot.cluster.wipe(3);
+        bot.interceptor.logsAreWhole = true;
+    }
+
+    @Test
+    void a_survivor_whose_log_has_all_its_data_is_started_once() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            loseQuorum(bot);
+            bot.runs(ASK);
+
+            assertThat(bot.outcome().text()).startsWith("done: ");
+            assertThat(bot.kinds()).doesNotContain(RESTART);
+            assertThat(recorded(bot)).doesNotContain("ETCD_SNAPSHOT_COUNT");
+        }
+    }
+
+    @Test
+    void a_survivor_whose_log_may_lack_entries_takes_a_snapshot_and_restarts() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            loseQuorum(bot);
+            bot.interceptor.logsAreWhole = false;
+            bot.runs(ASK);
+
+            assertThat(bot.outcome().text()).startsWith("done: ");
+            assertThat(bot.kinds()).contains(RESTART);
+            assertThat(recorded(bot)).contains("ETCD_SNAPSHOT_COUNT=1");
+        }
+    }
+
+    @Test
+    void nothing_is_started_if_the_log_has_lost_entries_since_the_plan() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            loseQuorum(bot);
+            bot.interceptor.before("CopyData", () -> bot.interceptor.logsAreWhole = false);
+            bot.runs(ASK);
+
+            assertThat(bot.outcome().text()).contains("may now hold changes that its log lacks");
+            assertThat(bot.kinds()).doesNotContain("StartAlone");
+        }
+    }
+
+    @Test
+    void the_third_member_is_added_when_the_second_has_been_up_for_five_seconds() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            loseQuorum(bot);
+            bot.interceptor.before("Promote", () -> {
+                bot.clock.advance(Duration.ofMillis(700));
+                bot.interceptor.before("Add", () -> bot.cluster.inject(Failure.NOT_NOW));
+            });
+            bot.runs(ASK);
+
+            assertThat(bot.outcome().text()).startsWith("done: ");
+            assertThat(bot.record())
+                    .filteredOn(RunEvent.Deferred.class::isInstance)
+                    .extracting(event -> ((RunEvent.Deferred) event).pause())
+                    .containsExactly(Duration.ofMillis(4300));
+        }
+    }
+
+    /// The newest run, with the texts of its drop-ins.
+    private static String recorded(RehearsalBot bot) {
+        return bot.record().toString();
+    }
+}
