@@ -41,8 +41,16 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 .or(() -> hiddenVoters(own, all, voting));
     }
 
-    /// Returns why the member must not drop all others: one of them has more.
+    /// Returns why the member must not drop all others: one of them runs, or has more.
     Optional<StartVerdict> againstLoneStart() {
+        var awake = seen.addresses().stream()
+                .filter(host -> !host.equals(start.host()) && (answers(host) || (hasLog(host) && isStarted(host))))
+                .findFirst();
+        if (awake.isPresent()) {
+            return unsafe(
+                    "etcd runs on " + awake.get() + " again, and would disturb a cluster of one.",
+                    "Ask `diagnose`, because that member's data may make the recovery needless.");
+        }
         var others = Copy.furthestFirst(
                 hosts().filter(host -> !host.equals(start.host()) && hasLog(host))
                         .toList(),
@@ -231,15 +239,14 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         if (copy.isEmpty()) {
             return mayBootstrap(host) ? Optional.of(new Voter(host, nothing(), true, true)) : Optional.empty();
         }
-        var answers = copy.get().source() == Copy.Source.STATUS
-                && !start.pending().stopped().contains(host);
+
         var forgot = (copy.get().isEmpty() && isWrittenElsewhere())
                 || data(host)
                         .filter(data -> hasBegunAnew(data)
                                 || data.times().filter(DataTimes::isOfACopy).isPresent())
                         .isPresent();
         return Optional.of(
-                new Voter(host, copy.get(), host.equals(start.host()) || answers || isStarted(host), forgot));
+                new Voter(host, copy.get(), host.equals(start.host()) || answers(host) || isStarted(host), forgot));
     }
 
     /// Whether systemd keeps starting an etcd without data that would take its old id from a static member list.
@@ -297,6 +304,12 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
 
     private boolean hasOurLog(Address host) {
         return hasLog(host) && seen.host(host).flatMap(Lineage::logOn).equals(Optional.of(cluster));
+    }
+
+    private boolean answers(Address host) {
+        return !start.pending().stopped().contains(host)
+                && seen.answered().stream()
+                        .anyMatch(view -> view.endpoint().address().equals(host));
     }
 
     private boolean isStarted(Address host) {
