@@ -380,4 +380,21 @@ final class RealLogTest {
             // A script that ends without reading all input reports the reason itself.
         }
     }
+
+    /// The file is longer than what etcd holds against its quota, because it grows in steps.
+    @Test
+    void the_size_and_the_version_of_a_stopped_member_are_those_that_it_reported() throws Exception {
+        try (var member = new RealMember(data, 100_000)) {
+            member.put("key", new byte[600_000]);
+            member.stop();
+            member.start();
+            var status = member.status();
+            member.stop();
+
+            var end = read(1).database().orElseThrow();
+            assertThat(end.bytes()).isBetween(status.dbBytes(), status.dbBytes() + 32_768);
+            assertThat(end.clusterVersion().orElseThrow().sameMinor(status.version()))
+                    .isTrue();
+        }
+    }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.contract.EtcdBinary;
+import dev.quorate.core.cluster.Version;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,7 +51,7 @@ final class RealMember implements AutoCloseable {
     }
 
     /// What a member says of itself: `raftIndex` is the last index that is committed.
-    record Status(long raftTerm, long raftIndex, long revision) {}
+    record Status(long raftTerm, long raftIndex, long revision, long dbBytes, Version version) {}
 
     void start(String... flags) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(new ArrayList<>(List.of(
@@ -127,7 +128,9 @@ final class RealMember implements AutoCloseable {
         return new Status(
                 answer.path("raftTerm").asLong(),
                 answer.path("raftIndex").asLong(),
-                answer.path("header").path("revision").asLong());
+                answer.path("header").path("revision").asLong(),
+                answer.path("dbSize").asLong(),
+                Version.parse(answer.path("version").asText()).orElseThrow());
     }
 
     void delete(String key) throws IOException, InterruptedException {

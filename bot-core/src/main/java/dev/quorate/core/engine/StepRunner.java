@@ -384,7 +384,7 @@ final class StepRunner implements AutoCloseable {
                 && seen.unit(barred.host()).isPresent()) {
             return verified(mark, StartText.skipped(barred.host()), seen, false);
         }
-        return isMissing && waitsForReturn(seen) ? notDone(mark, why) : go(new RunEvent.Failed(mark, why, false));
+        return (isMissing && waitsForReturn(seen)) ? notDone(mark, why) : go(new RunEvent.Failed(mark, why, false));
     }
 
     private boolean record(StepAttempt attempt, HostPort.Acted acted, Optional<String> extent)

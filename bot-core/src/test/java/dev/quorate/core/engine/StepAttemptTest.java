@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
+import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Plans;
 import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
@@ -48,5 +49,43 @@ final class StepAttemptTest {
                 30);
         var plan = Plans.of(Plans.ask("alice", Optional.empty()), seen, List.of(promotion));
         assertThat(new StepAttempt(plan, Mark.forward(1)).objection(seen)).isEmpty();
+    }
+
+    /// The quorum is made of 10.0.1.1 and a member that the bot cannot reach.
+    @Test
+    void a_member_that_may_vote_unseen_is_not_stopped() {
+        var hidden = Scene.of(3).silent(2).silent(3);
+        var fence = new StepAttempt(Plans.replace(), Mark.forward(2));
+
+        assertThat(fence.objection(hidden.state()).orElseThrow()).contains("10.0.1.2 may be one of them");
+        assertThat(fence.objection(hidden.host(2, SceneHost::crashLoops).state()))
+                .isEmpty();
+    }
+
+    @Test
+    void no_data_is_set_aside_once_the_member_that_went_on_alone_is_gone() {
+        var lost = Scene.of(3).silent(1).silent(2).silent(3).state();
+        var alone = step(new Action.StartAlone(Scene.address(1), Plans.UNIT, Scene.peer(1)));
+        var aside = step(new Action.SetAside(Plans.HOST, Plans.DATA, "old"));
+        var plan = Plans.of(Plans.ask("alice", Optional.empty()), Scene.of(3).state(), List.of(aside, alone, aside));
+        var recovery = new Plan(
+                plan.title(),
+                plan.ask(),
+                plan.clusterId(),
+                plan.versions(),
+                plan.observedAt(),
+                lost.fingerprint(),
+                plan.start(),
+                plan.focus(),
+                plan.remarks(),
+                plan.steps());
+
+        assertThat(new StepAttempt(recovery, Mark.forward(1)).objection(lost)).isEmpty();
+        assertThat(new StepAttempt(recovery, Mark.forward(3)).objection(lost)).isPresent();
+    }
+
+    private static Step step(Action action) {
+        return new Step(
+                "", Risk.CHANGING, "", new Check.Anything(), action, new Check.Anything(), new Undo.NotNeeded(), 30);
     }
 }

@@ -3,6 +3,9 @@ package dev.quorate.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.Container;
+import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Url;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -42,6 +45,33 @@ final class HashedTextTest {
         } else {
             assertThat(pinned).as("pin new kinds with -Dgolden.write=true").containsAll(now);
         }
+    }
+
+    /// The printed commands are what the action does, so a new kind cannot start etcd and forget to say so.
+    @Test
+    void every_action_that_starts_a_unit_declares_it_for_the_gate() {
+        var starting = samples(Action.class, true)
+                .filter(action -> Commands.of(
+                                new Step(
+                                        "",
+                                        Risk.CHANGING,
+                                        "",
+                                        new Check.Anything(),
+                                        action,
+                                        new Check.Anything(),
+                                        new Undo.NotNeeded(),
+                                        1),
+                                Scene.client(1),
+                                Generation.V3)
+                        .stream()
+                        .anyMatch(line -> line.matches(".*systemctl [^;]*start [^;]*unit-.*")))
+                .toList();
+
+        assertThat(starting).hasSize(3).allMatch(action -> action.effects().mayStartEtcd());
+        assertThat(new Action.Enable(Scene.address(1), Container.KUBELET)
+                        .effects()
+                        .mayStartEtcd())
+                .isTrue();
     }
 
     private static <T> Stream<T> samples(Class<T> type, boolean flag) {

@@ -75,7 +75,7 @@ record Restart(PlanContext now, Member member, EtcdHost place) {
                 new Action.StopMember(at, unit, member.id()),
                 new HostCheck.Fenced(at, unit),
                 new Undo.By(
-                        "start etcd on " + at + " again, unless it has newer data",
+                        "start etcd on " + at + " again, if that is safe",
                         List.of(new Action.UnmaskAndStart(at, unit)),
                         new RestartCheck.Resumed(at, unit)),
                 30);

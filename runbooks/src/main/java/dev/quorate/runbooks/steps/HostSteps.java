@@ -93,7 +93,7 @@ public final class HostSteps {
         return place.comesBack() || place.isParked()
                 ? new Undo.By(
                         hasLog
-                                ? "start etcd on " + at + " again, unless it has newer data"
+                                ? "start etcd on " + at + " again, if that is safe"
                                 : "start etcd on " + at + " again",
                         List.of(new Action.UnmaskAndStart(at, unit)),
                         new HostCheck.Unmasked(at, unit))

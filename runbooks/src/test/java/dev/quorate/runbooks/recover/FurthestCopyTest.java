@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.DataCheck;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Risk;
@@ -17,6 +20,8 @@ import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /// The most advanced copy of the data is never given up, whichever members are healthy.
@@ -256,5 +261,53 @@ class FurthestCopyTest {
             host.database = Optional.empty();
         });
         assertThat(asking("10.0.1.1", scene).refusal().text()).contains("I cannot compare the data: 10.0.1.1");
+    }
+
+    /// Revisions are equal or close, and the logs differ.
+    @Test
+    void the_survivor_that_diagnose_advises_is_the_one_that_the_runbook_accepts() {
+        var advised = new TreeSet<String>();
+        for (var seed = 0; seed < 200; seed++) {
+            var random = new SplittableRandom(seed);
+            var scene = SceneFactory.OLD.loneSurvivor(5).host(2, host -> {
+                host.wal = Optional.of(new HostView.WalIdentity(Scene.id(2), Scene.CLUSTER));
+                host.entries.add("member");
+            });
+            for (var number = 1; number <= 2; number++) {
+                scene.host(number, host -> {
+                    var applied = 56L + random.nextInt(2);
+                    var index = applied + random.nextInt(4);
+                    Flavor.idle(host);
+                    host.end = Optional.of(new LogEnd(2 + random.nextInt(2), index, applied, 3, false));
+                    host.database = Optional.of(new DatabaseEnd(applied - 10, applied));
+                });
+            }
+            var command = Findings.in(scene.state()).stream()
+                    .flatMap(finding -> finding.commands().stream())
+                    .filter(line -> line.startsWith("recover cluster"))
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(new RunbookCall(new RecoverCluster(), command, scene).planned())
+                    .as("seed %d", seed)
+                    .isInstanceOf(Plan.class);
+            advised.add(command);
+        }
+        assertThat(advised).hasSize(2);
+    }
+
+    /// While the survivor runs, it tells the others that their ids are taken. Without it they found an empty cluster.
+    @Test
+    void a_running_survivor_is_stopped_after_the_members_that_restart_without_data() {
+        var scene = SceneFactory.OLD.of(3).reading(1, new EndpointView.NotCurrent("no quorum"));
+        for (var number = 2; number <= 3; number++) {
+            scene.silent(number).host(number, SceneHost::crashLoops).host(number, SceneHost::wiped);
+        }
+
+        assertThat(asking("10.0.1.1", scene)
+                        .plan()
+                        .actions(Action.Fence.class)
+                        .map(fence -> fence.host().value()))
+                .startsWith("10.0.1.2", "10.0.1.3", "10.0.1.1");
     }
 }

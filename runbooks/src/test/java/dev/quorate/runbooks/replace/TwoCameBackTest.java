@@ -63,7 +63,7 @@ class TwoCameBackTest {
             assertThat(bot.awaits(RunState.NEEDS_PERSON, RunState.DONE).text())
                     .contains(
                             "End this run with `abort`, which leaves etcd stopped there",
-                            "`abort` will start etcd on 10.0.1.1 again, unless it has newer data.");
+                            "`abort` will start etcd on 10.0.1.1 again, if that is safe.");
             bot.cluster.repairEtcd(1);
             bot.says("bob", "abort");
             assertThat(bot.awaits(RunState.FAILED).text())
