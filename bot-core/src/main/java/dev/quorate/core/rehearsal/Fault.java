@@ -26,12 +26,12 @@ enum Fault {
     void inject(SimulatedHost host) {
         switch (this) {
             case KILL -> {
-                host.running = false;
+                host.halt();
                 host.wanted = false;
             }
             case WIPE -> {
-                host.running = false;
-                host.log = Optional.empty();
+                host.halt();
+                host.data = Optional.empty();
                 host.corrupt = false;
             }
             case FREEZE -> host.frozen = true;
@@ -49,11 +49,11 @@ enum Fault {
             case CORRUPT -> host.corrupt = true;
             case HEAL -> host.corrupt = false;
             case UNMOUNT -> {
-                host.running = false;
+                host.halt();
                 host.mounted = false;
             }
             case GIVE_TO_ROOT -> {
-                host.running = false;
+                host.halt();
                 host.owner = "root";
             }
             case POWER_ON -> {

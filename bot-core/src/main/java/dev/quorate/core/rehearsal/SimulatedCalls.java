@@ -12,10 +12,11 @@ import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Answers membership calls at one member: as etcd 3.4 with its strict reconfiguration check does, or as
 /// etcd 2, which has no such check by default.
-record SimulatedCalls(SimulatedWorld world, Member via, Duration deadline) {
+record SimulatedCalls(SimulatedWorld world, SimulatedMember via, Duration deadline) {
     private static final Outcome UNHEALTHY = new Outcome.NotNow("etcdserver: unhealthy cluster");
 
     static boolean isForeignToV2(EtcdCall call) {
@@ -39,98 +40,113 @@ record SimulatedCalls(SimulatedWorld world, Member via, Duration deadline) {
     }
 
     Outcome moveLeader(MemberId to) {
-        if (!via.id().equals(world.raft.leader)) {
-            return new Outcome.Refused(via.id() + " is not the leader; only the leader moves its lead.");
+        if (!via.leads()) {
+            return new Outcome.Refused(via.data.member + " is not the leader; only the leader moves its lead.");
         }
-        if (member(to).filter(Member::voter).isEmpty()) {
+        if (!via.data.isVoter(to)) {
             return new Outcome.Refused(to + " is no voter of this cluster.");
         }
-        return member(to).filter(world::answers).isPresent()
-                ? proposed(new Change.MoveLeader(world.raft.leader, to), "lead moved to " + to)
-                : new Outcome.Unknown(InjectedFailures.noAnswer(deadline));
+        var successor = running(to);
+        if (successor.isEmpty()) {
+            return noAnswer();
+        }
+        world.raft.moveLeader(via, successor.get());
+        return proposed(new Change.MoveLeader(via.data.member, to), "lead moved to " + to);
     }
 
     Outcome remove(MemberId id) {
-        var member = member(id);
-        if (member.isEmpty()) {
+        if (via.data.find(id).isEmpty()) {
             return new Outcome.Refused("member " + id + " is not in the list");
         }
-        return isStrict() && member.filter(Member::voter).filter(this::isNeeded).isPresent()
-                ? UNHEALTHY
-                : proposed(new Change.RemoveMember(id), "removed " + id);
+        return isStrict() && isNeeded(id) ? UNHEALTHY : proposed(new Change.RemoveMember(id), "removed " + id);
     }
 
     Outcome add(Url url, boolean learner) {
-        if (world.raft.withPeerUrl(url).isPresent()) {
+        if (via.data.find(url).isPresent()) {
             return new Outcome.Refused("a member with the peer URL " + url + " exists");
         }
-        if (learner && world.raft.members.values().stream().anyMatch(Member::learner)) {
+        if (learner && via.data.members.stream().anyMatch(Member::learner)) {
             return new Outcome.Refused("there is a learner already");
         }
-        var quorum = world.raft.quorum(world::answers);
+        var quorum = world.raft.quorum(via.data);
         return isStrict() && quorum.healthy() < quorum.voters()
                 ? UNHEALTHY
                 : proposed(learner ? new Change.AddLearner(url) : new Change.AddVoter(url), "added " + url);
     }
 
     Outcome update(MemberId id, Url url) {
-        world.raft.rename(id, url);
-        return member(id).isPresent()
-                ? proposed(new Change.None(), "updated " + id + " to " + url)
-                : new Outcome.Refused("member " + id + " is not in the list");
+        return via.data
+                .find(id)
+                .map(was -> new Member(id, was.name(), List.of(url), was.clientUrls(), was.learner()))
+                .map(renamed -> committed(data -> data.put(renamed), "updated " + id + " to " + url))
+                .orElseGet(() -> new Outcome.Refused("member " + id + " is not in the list"));
     }
 
     Outcome promote(MemberId id) {
-        var learner = member(id).filter(Member::learner);
+        var learner = via.data.find(id).filter(Member::learner);
         if (learner.isEmpty()) {
             return new Outcome.Refused("can only promote a learner member");
         }
-        return world.answers(learner.get())
+        return running(id).isPresent()
                 ? proposed(new Change.Promote(learner.get().peerUrls().getFirst()), "promoted " + id)
                 : new Outcome.NotNow("the learner is not in sync with the leader");
     }
 
     Outcome disarm() {
-        world.raft.alarms.removeIf(alarm -> alarm.kind() == Alarm.Kind.CORRUPT);
-        return proposed(new Change.None(), "disarmed CORRUPT");
+        return committed(without(Alarm.Kind.CORRUPT), "disarmed CORRUPT");
     }
 
     Outcome disarmNoSpace() {
-        world.raft.alarms.removeIf(alarm -> alarm.kind() == Alarm.Kind.NOSPACE);
+        if (via.leader.isEmpty()) {
+            return noAnswer();
+        }
+        world.raft.commit(via.leader.get(), without(Alarm.Kind.NOSPACE));
         world.acts.add("Disarm NOSPACE");
         return new Outcome.Done(List.of("disarmed NOSPACE"));
     }
 
     Outcome disarmAll() {
-        world.raft.alarms.clear();
-        return proposed(new Change.None(), "disarmed all");
+        return committed(data -> data.alarms = List.of(), "disarmed all");
+    }
+
+    private static Consumer<SimulatedData> without(Alarm.Kind kind) {
+        return data -> data.alarms =
+                data.alarms.stream().filter(alarm -> alarm.kind() != kind).toList();
     }
 
     Outcome tryWrite() {
-        if (!world.raft.alarms.isEmpty()) {
+        if (!via.data.alarms.isEmpty()) {
             return new Outcome.Refused("etcd refuses writes while an alarm is raised");
         }
-        return world.raft.quorum(world::answers).holds()
-                ? new Outcome.Done(List.of("a test write succeeded"))
-                : new Outcome.Unknown(InjectedFailures.noAnswer(deadline));
+        return via.leader.isPresent() ? new Outcome.Done(List.of("a test write succeeded")) : noAnswer();
     }
 
-    private Optional<Member> member(MemberId id) {
-        return Optional.ofNullable(world.raft.members.get(id));
+    private Optional<SimulatedMember> running(MemberId id) {
+        return world.raft.peersOf(via.data).stream()
+                .filter(peer -> peer.data.member.equals(id))
+                .findFirst();
+    }
+
+    private Outcome committed(Consumer<SimulatedData> change, String words) {
+        via.leader.ifPresent(leader -> world.raft.commit(leader, change));
+        return proposed(new Change.None(), words);
     }
 
     private Outcome proposed(Change change, String words) {
         world.acts.add(change.toString());
-        world.propose(change);
-        return world.raft.isPending()
-                ? new Outcome.Unknown(InjectedFailures.noAnswer(deadline))
-                : new Outcome.Done(List.of(words));
+        var isCommitted = world.raft.propose(change, via);
+        world.settle();
+        return isCommitted ? new Outcome.Done(List.of(words)) : noAnswer();
+    }
+
+    private Outcome noAnswer() {
+        return new Outcome.Unknown(InjectedFailures.noAnswer(deadline));
     }
 
     /// Without this voter the others would be fewer than a majority.
-    private boolean isNeeded(Member voter) {
-        var quorum = world.raft.quorum(world::answers);
+    private boolean isNeeded(MemberId id) {
+        var quorum = world.raft.quorum(via.data);
         var left = new Quorum(quorum.voters() - 1, 0).majority();
-        return world.answers(voter) && quorum.healthy() - 1 < left;
+        return via.data.isVoter(id) && running(id).isPresent() && quorum.healthy() - 1 < left;
     }
 }

@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -70,9 +69,10 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
 
     private static final Version TODAY = new Version(3, 4, 23);
 
+    final SimulatedWorld world;
+
     private final ClusterName name;
     private final Clock clock;
-    private final SimulatedWorld world;
     private final InjectedFailures mishaps;
     private final SimulatedDatabases databases;
     private final SimulatedEtcd etcd;
@@ -91,7 +91,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     public SimulatedCluster(ClusterName name, Size size, Version version, Clock clock) {
         this.name = name;
         this.clock = clock;
-        this.world = new SimulatedWorld(size, version);
+        this.world = new SimulatedWorld(size, version, clock);
         this.mishaps = new InjectedFailures(clock);
         this.databases = new SimulatedDatabases(this, world, clock);
         this.etcd = new SimulatedEtcd(world, databases, mishaps, clock);
@@ -198,7 +198,8 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     /// Stops etcd on the host and puts this member's log in its data directory, like a wrong disk or an old copy.
     public synchronized void swapDisk(int number, MemberId log) {
         Fault.KILL.inject(world.host(number));
-        world.host(number).log = Optional.of(log);
+        world.host(number).data = Optional.of(world.copyDataOf(log));
+        world.settle();
     }
 
     /// All hosts lose power, and a majority comes back with the data of an earlier revision. With revision 1 its disks
@@ -210,12 +211,13 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
 
     synchronized void inject(Fault fault, int number) {
         fault.inject(world.host(number));
-        settle();
+        world.settle();
+        databases.settle();
     }
 
     /// A client writes one key, if there is a quorum.
     public synchronized void write() {
-        if (world.raft.quorum(world::answers).holds()) {
+        if (world.leader().isPresent()) {
             world.propose(new Change.None());
         }
     }
@@ -226,7 +228,8 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     }
 
     public synchronized void raise(Alarm alarm) {
-        world.raft.alarms.add(alarm);
+        world.agreed.alarms = SimulatedData.plus(world.agreed.alarms, alarm);
+        world.settle();
     }
 
     /// Queues a mishap for the next changing action. Several mishaps apply to the next actions in turn.
@@ -235,19 +238,16 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     }
 
     public synchronized MemberId memberOn(int number) {
-        return world.raft
-                .withPeerUrl(world.host(number).peerUrl())
-                .orElseThrow()
-                .id();
+        return world.agreed.find(world.host(number).peerUrl()).orElseThrow().id();
     }
 
     public synchronized MemberId leader() {
-        return world.raft.leader;
+        return world.leader().map(leader -> leader.data.member).orElse(MemberId.NOBODY);
     }
 
     /// Returns the members' own member list, whether or not they are reachable.
     public synchronized List<Member> members() {
-        return List.copyOf(world.raft.members.values());
+        return world.agreed.members;
     }
 
     /// Every changing action that took effect, in order.
@@ -257,7 +257,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
 
     /// The least failure tolerance that the voters ever had.
     public synchronized int leastTolerance() {
-        return world.raft.leastTolerance();
+        return world.leastTolerance;
     }
 
     // The ports.
@@ -293,7 +293,7 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
 
     @Override
     public synchronized Shared has(StoredChange change, Url endpoint, Duration deadline) {
-        return world.raft.has(SimulatedCopy.historyOf(change), change.revision()) ? Shared.YES : Shared.NO;
+        return etcd.has(change, endpoint);
     }
 
     @Override
@@ -324,20 +324,13 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     @Override
     public synchronized LogRead readLog(Address address, String dataDirectory, Duration deadline) {
         settle();
-        return hosts.readLog(address, dataDirectory);
+        return hosts.readLog(address, host -> host.readLog(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
     public synchronized LogRead readLogInUse(Address address, String dataDirectory, Duration deadline) {
         settle();
-        return world.at(address)
-                .filter(host -> host.reachable && host.answers())
-                .flatMap(host -> host.log)
-                .map(world.raft::copy)
-                .<LogRead>map(copy -> new LogRead.Read(
-                        copy.end(),
-                        Optional.of(copy.database()).filter(_ -> world.version.generation() == Generation.V3)))
-                .orElseGet(() -> hosts.readLog(address, dataDirectory));
+        return hosts.readLog(address, host -> host.readLogInUse(dataDirectory, databases.fileBytes(address)));
     }
 
     @Override
@@ -381,10 +374,9 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
         return true;
     }
 
-    /// Simulated logs have an end, but no entries.
     @Override
-    public Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
-        return Shared.UNKNOWN;
+    public synchronized Shared hasLogged(Address host, String dataDirectory, LogEntry entry, Duration deadline) {
+        return hosts.hasLogged(host, entry);
     }
 
     @Override
@@ -396,6 +388,6 @@ public final class SimulatedCluster implements EtcdPort, HostPort {
     synchronized void settle() {
         mishaps.arrive();
         databases.settle();
-        world.settle();
+        world.restartFailedUnits();
     }
 }

@@ -3,7 +3,6 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Contents;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.Clock;
@@ -23,7 +22,7 @@ public final class SimulatedDatabases {
     private final Object lock;
     private final SimulatedWorld world;
     private final Clock clock;
-    private final Map<Address, Long> files = new HashMap<>();
+    private final Map<SimulatedData, Long> files = new HashMap<>();
     private final Map<Address, Duration> blockedUntil = new HashMap<>();
     private long live = 16_384;
     private long history;
@@ -44,7 +43,7 @@ public final class SimulatedDatabases {
             live = liveBytes;
             history = historyBytes;
             quota = quotaBytes;
-            world.endpoints().forEach(url -> files.put(url.address(), live + history + freeBytes));
+            world.endpoints().forEach(url -> resize(url.address(), live + history + freeBytes));
             raiseIfFull();
         }
     }
@@ -76,15 +75,23 @@ public final class SimulatedDatabases {
     }
 
     long fileBytes(Address host) {
-        return files.getOrDefault(host, Math.max(EMPTY_FILE, usedBytes()));
+        return dataOn(host).map(files::get).orElse(Math.max(EMPTY_FILE, usedBytes()));
+    }
+
+    private void resize(Address host, long bytes) {
+        dataOn(host).ifPresent(data -> files.put(data, bytes));
+    }
+
+    private Optional<SimulatedData> dataOn(Address address) {
+        return world.at(address).flatMap(host -> host.data);
     }
 
     long usedBytes() {
         return live + history;
     }
 
-    long quota() {
-        return quota;
+    long quotaOf(SimulatedMember member) {
+        return member.quota.orElse(quota);
     }
 
     boolean isBlocked(Address host) {
@@ -99,21 +106,22 @@ public final class SimulatedDatabases {
                         .filter(_ -> parts.contains(Vitals.Part.USAGE)));
     }
 
-    Outcome compact(long revision) {
+    Outcome compact(SimulatedMember via, long revision) {
+        via.leader.ifPresent(leader -> world.raft.commit(leader, data -> data.compacted = revision));
         world.acts.add("Compact " + revision);
         history = 0;
         return new Outcome.Done(List.of("compacted to revision " + revision));
     }
 
-    Outcome defragment(Member member, Duration deadline) {
-        var host = member.peerUrls().getFirst().address();
-        if (member.learner()) {
+    Outcome defragment(SimulatedMember member, Duration deadline) {
+        var host = member.host.address;
+        if (member.isLearner()) {
             return new Outcome.Refused(host + " is a learner and does not accept this call.");
         }
-        if (world.at(host).orElseThrow().freeBytes < usedBytes()) {
+        if (member.host.freeBytes < usedBytes()) {
             return new Outcome.Refused("The data disk of " + host + " is full.");
         }
-        world.acts.add("Defragment " + host + (member.id().equals(world.raft.leader) ? " as leader" : ""));
+        world.acts.add("Defragment " + host + (member.leads() ? " as leader" : ""));
         blockedUntil.put(host, clock.elapsed().plus(pause));
         mostBlocked = Math.max(mostBlocked, blockedUntil.size());
         settle();
@@ -130,18 +138,19 @@ public final class SimulatedDatabases {
         for (var host : List.copyOf(blockedUntil.keySet())) {
             if (clock.elapsed().compareTo(blockedUntil.get(host)) >= 0) {
                 blockedUntil.remove(host);
-                files.put(host, usedBytes());
+                resize(host, usedBytes());
             }
         }
     }
 
     /// What a write does on each member that applies it.
     void raiseIfFull() {
-        world.raft.members.values().stream()
-                .filter(member -> world.answers(member)
-                        && fileBytes(member.peerUrls().getFirst().address()) >= quota)
-                .map(member -> new Alarm(member.id(), Alarm.Kind.NOSPACE))
-                .filter(alarm -> !world.raft.alarms.contains(alarm))
-                .forEach(world.raft.alarms::add);
+        world.hosts.stream()
+                .flatMap(host -> host.process.stream())
+                .filter(member -> fileBytes(member.host.address) >= quotaOf(member))
+                .forEach(member -> member.leader.ifPresent(leader -> world.raft.commit(
+                        leader,
+                        data -> data.alarms =
+                                SimulatedData.plus(data.alarms, new Alarm(member.data.member, Alarm.Kind.NOSPACE)))));
     }
 }

@@ -4,8 +4,10 @@ import dev.quorate.core.cluster.DataHash;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.StoredChange;
 import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.VersionEffect;
@@ -38,11 +40,13 @@ final class SimulatedEtcd {
 
     EndpointView look(Url endpoint, Duration deadline) {
         var member = world.listening(endpoint);
-        if (member.isEmpty()) {
+        var isCutOff =
+                world.at(endpoint.address()).filter(host -> host.isCutOff).isPresent();
+        if (member.isEmpty() && !isCutOff) {
             return new EndpointView.Silent(
                     endpoint, evidence(endpoint, AT_ONCE), EndpointView.Silence.REFUSED, "connection refused");
         }
-        if (!world.answers(member.get()) || databases.isBlocked(endpoint.address())) {
+        if (member.filter(SimulatedMember::answersClients).isEmpty() || databases.isBlocked(endpoint.address())) {
             return new EndpointView.Silent(
                     endpoint,
                     evidence(endpoint, deadline),
@@ -59,30 +63,39 @@ final class SimulatedEtcd {
         if (member.isEmpty()) {
             return new DataHash.Failed("connection refused");
         }
-        if (!world.answers(member.get())) {
+        if (!member.get().answersClients()) {
             return new DataHash.Failed(InjectedFailures.noAnswer(deadline));
         }
-        if (revision > world.raft.revision) {
+        var data = member.get().data;
+        if (revision > data.revision) {
             return new DataHash.Behind();
         }
-        var hashed = world.version.generation() == Generation.V2 ? world.raft.revision : revision;
+        var hashed = world.version.generation() == Generation.V2 ? data.revision : revision;
         var corrupt = world.at(endpoint.address()).filter(host -> host.corrupt).isPresent();
         return new DataHash.Hashed(
                 hashed, 0, corrupt ? (hashed ^ endpoint.host().hashCode()) & CRC : hashed);
     }
 
+    Shared has(StoredChange change, Url endpoint) {
+        return world.listening(endpoint)
+                .filter(member -> member.leader.isPresent())
+                .map(member -> member.data.has(change))
+                .orElse(Shared.UNKNOWN);
+    }
+
     /// A release that does not save promotions still lists a promoted member as a learner.
     StoredMembers members(Url endpoint, Duration deadline) {
         var member = world.listening(endpoint);
-        if (member.isEmpty() || !world.answers(member.get())) {
+        if (member.isEmpty() || !member.get().answersClients()) {
             return new StoredMembers.Unread(InjectedFailures.noAnswer(deadline));
         }
-        return new StoredMembers.Listed(world.raft.members.values().stream()
+        var data = member.get().data;
+        return new StoredMembers.Listed(data.members.stream()
                 .map(one -> new StoredMembers.One(
                         one.id(),
                         one.learner()
                                 || (VersionEffect.PROMOTION_NOT_SAVED.in(world.version)
-                                        && world.raft.promoted.contains(one.id())),
+                                        && data.promoted.contains(one.id())),
                         one.peerUrls().getFirst().toString()))
                 .toList());
     }
@@ -94,7 +107,7 @@ final class SimulatedEtcd {
         if (member.isEmpty()) {
             return new Outcome.NotNow(via + ": connection refused; nothing was sent.");
         }
-        if (!world.answers(member.get()) || databases.isBlocked(via.address())) {
+        if (!member.get().answersClients() || databases.isBlocked(via.address())) {
             return call instanceof EtcdCall.Save
                     ? new Outcome.NotNow(via + ": " + InjectedFailures.noAnswer(deadline) + ". No snapshot was kept.")
                     : new Outcome.Unknown(InjectedFailures.noAnswer(deadline));
@@ -104,15 +117,17 @@ final class SimulatedEtcd {
                 : mishaps.make(() -> made(call, member.get(), deadline), LATENESS, deadline);
     }
 
-    private Outcome made(EtcdCall call, Member via, Duration deadline) {
+    private Outcome made(EtcdCall call, SimulatedMember via, Duration deadline) {
         if (world.version.generation() == Generation.V2 && SimulatedCalls.isForeignToV2(call)) {
             return new Outcome.Refused("etcd " + world.version + " has no such call; nothing was sent.");
         }
         var calls = new SimulatedCalls(world, via, deadline);
         return switch (call) {
             case EtcdCall.Save(var file) -> {
-                var outcome = snapshots.save(file, world.raft.revision, world.raft.alarms);
-                snapshots().forEach(one -> world.saved.put(one.sha256(), one));
+                var outcome = snapshots.save(file, via.data.revision, via.data.alarms);
+                if (outcome instanceof Outcome.Done) {
+                    world.saved.put(snapshots().getFirst().sha256(), via.data.copy(clock.now()));
+                }
                 yield outcome;
             }
             case EtcdCall.MoveLeader(var to) -> calls.moveLeader(to);
@@ -123,7 +138,7 @@ final class SimulatedEtcd {
             case EtcdCall.DisarmCorrupt _ -> calls.disarm();
             case EtcdCall.Promote(var member) -> calls.promote(member);
             case EtcdCall.DisarmNoSpace _ -> calls.disarmNoSpace();
-            case EtcdCall.Compact(var revision) -> databases.compact(revision);
+            case EtcdCall.Compact(var revision) -> databases.compact(via, revision);
             case EtcdCall.Defragment _ -> databases.defragment(via, deadline);
             case EtcdCall.TryWrite _ -> {
                 databases.raiseIfFull();
@@ -140,29 +155,29 @@ final class SimulatedEtcd {
         return new Evidence(clock.now(), endpoint.toString(), took);
     }
 
-    private EndpointView.Status status(Member member) {
-        var raft = world.raft;
+    private EndpointView.Status status(SimulatedMember member) {
+        var data = member.data;
         return new EndpointView.Status(
-                raft.id,
-                member.id(),
-                world.versionOf(member),
-                raft.leader,
-                raft.term,
-                raft.revision + 10,
-                raft.revision + 10,
-                databases.fileBytes(member.peerUrls().getFirst().address()),
+                data.cluster,
+                data.member,
+                member.host.runs,
+                member.leader.map(leader -> leader.data.member).orElse(MemberId.NOBODY),
+                data.term,
+                data.index,
+                data.index,
+                databases.fileBytes(member.host.address),
                 databases.usedBytes(),
-                member.learner(),
-                raft.revision);
+                member.isLearner(),
+                data.revision);
     }
 
-    private EndpointView.Reading reading(Member member) {
-        var raft = world.raft;
-        if (member.learner()) {
+    private static EndpointView.Reading reading(SimulatedMember member) {
+        var data = member.data;
+        if (member.isLearner()) {
             return new EndpointView.NotCurrent("it is a learner");
         }
-        return raft.quorum(world::answers).holds()
-                ? new EndpointView.Current(raft.revision, List.copyOf(raft.members.values()), raft.alarms)
-                : new EndpointView.NotCurrent("it cannot read from a quorum", List.copyOf(raft.members.values()));
+        return member.leader.isPresent()
+                ? new EndpointView.Current(data.revision, data.members, data.alarms)
+                : new EndpointView.NotCurrent("it cannot read from a quorum", data.members);
     }
 }

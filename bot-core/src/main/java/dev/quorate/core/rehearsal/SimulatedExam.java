@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-/// What an examination finds on a simulated host. Its log has the lines that a real host in that state would end with.
 
+/// What an examination finds on a simulated host. Its log has the lines that a real host in that state would end with.
 final class SimulatedExam {
     private static final long DISK_BYTES = 1L << 30;
     private static final long MEMORY_BYTES = 4L << 30;
 
     private SimulatedExam() {}
 
-    static HostExam of(SimulatedHost host, SimulatedRaft raft, Instant now) {
+    static HostExam of(SimulatedHost host, Instant now) {
         var disk = new HostExam.FileSystem(
                 "/", "/dev/vda1", Math.max(DISK_BYTES, host.freeBytes), host.freeBytes, 0, 0, false, List.of());
-        var exam = new HostExam(log(host, raft, now))
+        var exam = new HostExam(log(host, now))
                 .with(disk)
                 .with(new HostExam.Memory(MEMORY_BYTES, MEMORY_BYTES / 2, new TreeMap<>()));
         var state = host.frozen ? HostExam.EtcdProcess.State.STOPPED : HostExam.EtcdProcess.State.RUNNING;
@@ -28,28 +28,24 @@ final class SimulatedExam {
                 : exam;
     }
 
-    private static List<LogLine> log(SimulatedHost host, SimulatedRaft raft, Instant now) {
+    private static List<LogLine> log(SimulatedHost host, Instant now) {
         if (host.running) {
-            return List.of(new LogLine(now, "ready to serve client requests"));
+            var isWaiting = host.process.filter(member -> !member.isReady).isPresent();
+            return List.of(new LogLine(
+                    now,
+                    isWaiting
+                            ? "failed to publish local member to cluster through raft"
+                            : "ready to serve client requests"));
         }
         if (!host.wanted) {
             return host.enabled ? List.of(systemd(now, "Stopped " + SimulatedHost.UNIT + " - etcd2.")) : List.of();
         }
         var log = new ArrayList<>(List.of(systemd(now, "Starting " + SimulatedHost.UNIT + " - etcd2...")));
-        lastWords(host, raft).ifPresent(words -> log.add(new LogLine(now, words)));
+        if (!host.lastWords.isEmpty()) {
+            log.add(new LogLine(now, host.lastWords));
+        }
         log.add(systemd(now, SimulatedHost.UNIT + ": Main process exited, code=exited, status=1/FAILURE"));
         return log;
-    }
-
-    private static Optional<String> lastWords(SimulatedHost host, SimulatedRaft raft) {
-        if (host.broken) {
-            return Optional.empty();
-        }
-        return host.log.isEmpty()
-                ? Optional.of("discovery failed: member has previously registered with discovery service")
-                : host.log
-                        .filter(id -> !raft.members.containsKey(id))
-                        .map(_ -> "server error: the member has been permanently removed from the cluster");
     }
 
     private static LogLine systemd(Instant at, String text) {

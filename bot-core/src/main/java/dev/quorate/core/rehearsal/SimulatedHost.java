@@ -1,18 +1,16 @@
 package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.cluster.VersionStep;
 import dev.quorate.core.port.LogRead;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +30,7 @@ final class SimulatedHost {
     private static final String USER = "etcd";
     private static final String PROXY = "proxy";
     private static final String DISCOVERY = "http://10.0.1.254:7379/v2/keys/discovery/lab";
-    private static final String CLOUDINIT = "/etc/systemd/system/etcd2.service.d/20-cloudinit.conf";
+    static final String CLOUDINIT = "/etc/systemd/system/etcd2.service.d/20-cloudinit.conf";
     private static final long MIB = 1024 * 1024;
     /// Two segments.
     private static final long LOG_BYTES = 128 * MIB;
@@ -55,12 +53,15 @@ final class SimulatedHost {
     final String machineId;
     int boots = 1;
     boolean reachable = true;
+    /// No packet gets in or out.
+    boolean isCutOff;
+
     boolean frozen;
     /// etcd exits at each start, whatever its settings.
     boolean broken;
     /// Its data differs from that of the others.
     boolean corrupt;
-    /// Whether its data disk is mounted. `log` lies on that disk.
+    /// Whether its data disk is mounted. `data` lies on that disk.
     boolean mounted = true;
 
     String owner = USER;
@@ -71,20 +72,25 @@ final class SimulatedHost {
     boolean needsReload;
     int restarts;
     long freeBytes = 800 * MIB;
-    Optional<MemberId> log = Optional.empty();
+    Optional<SimulatedData> data = Optional.empty();
+    /// Empty if nothing runs, or a proxy.
+    Optional<SimulatedMember> process = Optional.empty();
+    /// Why etcd last exited; empty if it did not say.
+    String lastWords = "";
+
     final TreeMap<String, String> files = new TreeMap<>();
     /// Our settings files.
     final TreeMap<String, String> settingsFiles = new TreeMap<>();
     /// The other entries in the data directory.
     final TreeSet<String> entries = new TreeSet<>();
-    /// The cluster that its data was restored for, until it starts.
-    Optional<Action.RestoreData> founding = Optional.empty();
+    /// The checksums of the snapshots that were sent here, by file name.
+    final TreeMap<String, String> snapshots = new TreeMap<>();
+    /// The data that was set aside, by suffix.
+    final TreeMap<String, SimulatedData> aside = new TreeMap<>();
     /// The readers of the unit's journal.
     final List<Consumer<String>> readers = new CopyOnWriteArrayList<>();
     /// The drop-ins as systemd last read them.
     private final LinkedHashMap<String, String> loaded = new LinkedHashMap<>();
-    /// The logs that were set aside, by suffix.
-    private final TreeMap<String, MemberId> aside = new TreeMap<>();
 
     SimulatedHost(int number, Kind kind, Version version) {
         this.kind = kind;
@@ -110,7 +116,7 @@ final class SimulatedHost {
                 : text.append(setting("ETCD_DISCOVERY", DISCOVERY)).toString();
     }
 
-    private static String setting(String variable, Object value) {
+    static String setting(String variable, Object value) {
         return "Environment=\"" + variable + "=" + value + "\"\n";
     }
 
@@ -128,25 +134,24 @@ final class SimulatedHost {
                 || entries.contains(PROXY + "." + suffix);
     }
 
-    /// The member whose log lies set aside in this directory.
-    Optional<MemberId> logIn(String directory) {
+    Optional<SimulatedData> dataIn(String directory) {
         return Optional.ofNullable(aside.get(directory.replace(DATA + "/member.", "")));
     }
 
     void setAside(String suffix) {
-        log.ifPresent(id -> aside.put(suffix, id));
-        log = Optional.empty();
+        data.ifPresent(own -> aside.put(suffix, own));
+        data = Optional.empty();
         corrupt = false;
         rename(PROXY, PROXY + "." + suffix);
     }
 
-    void copy(String suffix) {
-        log.ifPresent(id -> aside.put(suffix, id));
+    void copy(String suffix, Instant now) {
+        data.ifPresent(own -> aside.putIfAbsent(suffix, own.copy(now)));
         entries.add("member." + suffix + ".sha256");
     }
 
     void putBack(String suffix) {
-        log = Optional.ofNullable(aside.remove(suffix));
+        data = Optional.ofNullable(aside.remove(suffix));
         rename(PROXY + "." + suffix, PROXY);
     }
 
@@ -159,12 +164,43 @@ final class SimulatedHost {
     /// Whether etcd would start as a proxy: its data says so, or its discovery token is full and it has no data.
     boolean startsAsProxy() {
         return entries.contains(PROXY)
-                || (kind == Kind.PROXY && log.isEmpty() && environment().containsKey("ETCD_DISCOVERY"));
+                || (kind == Kind.PROXY && data.isEmpty() && environment().containsKey("ETCD_DISCOVERY"));
     }
 
     void becomesProxy() {
         entries.add(PROXY);
         running = true;
+    }
+
+    /// Whether systemd is about to start etcd.
+    boolean isDue() {
+        return wanted && !running && !masked;
+    }
+
+    void run(SimulatedData own) {
+        data = Optional.of(own);
+        process = Optional.of(new SimulatedMember(this, own));
+        running = true;
+    }
+
+    void halt() {
+        process = Optional.empty();
+        running = false;
+    }
+
+    /// etcd ends with an error, and systemd will start it again.
+    void exit(String words) {
+        halt();
+        lastWords = words;
+        restarts++;
+        says(UNIT + ": Main process exited, code=exited, status=1/FAILURE");
+    }
+
+    Optional<String> downgradeError(SimulatedData of) {
+        return of.clusterVersion
+                .filter(cluster -> runs.compareTo(cluster) < 0)
+                .map(cluster -> "cluster cannot be downgraded (current version: " + runs
+                        + " is lower than determined cluster version: " + VersionStep.line(cluster) + ").");
     }
 
     /// Sends a line of the unit's journal to the current readers.
@@ -179,7 +215,7 @@ final class SimulatedHost {
         files.keySet().removeIf(path -> path.startsWith("/run/"));
         settingsFiles.clear();
         reload();
-        running = false;
+        halt();
         wanted = enabled;
     }
 
@@ -192,7 +228,7 @@ final class SimulatedHost {
     }
 
     boolean answers() {
-        return running && !frozen;
+        return running && !frozen && !isCutOff;
     }
 
     /// The variables that a start would see: the unit's own and those of the drop-ins that systemd has read.
@@ -225,33 +261,42 @@ final class SimulatedHost {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    LogRead readLog(String directory, SimulatedRaft raft) {
-        if (running) {
-            return new LogRead.NotRead(address + ": a process holds files in " + directory + "; stop it first.");
-        }
-        return log.filter(_ -> mounted && directory.equals(DATA))
-                .<LogRead>map(id -> new LogRead.Read(
-                        raft.copy(id).end(),
-                        Optional.of(raft.copy(id).database()).filter(_ -> runs.generation() == Generation.V3)))
+    LogRead readLog(String directory, long databaseBytes) {
+        return running
+                ? new LogRead.NotRead(address + ": a process holds files in " + directory + "; stop it first.")
+                : readLogInUse(directory, databaseBytes);
+    }
+
+    LogRead readLogInUse(String directory, long databaseBytes) {
+        return visibleData()
+                .filter(_ -> directory.equals(DATA))
+                .<LogRead>map(own -> new LogRead.Read(
+                        own.end(),
+                        Optional.of(own.database().withSize(databaseBytes))
+                                .filter(_ -> runs.generation() == Generation.V3)))
                 .orElseGet(() -> new LogRead.NotRead(address + ": " + directory + " holds no log."));
     }
 
-    HostView.Facts facts(ClusterId cluster, boolean withFocus) {
-        var wal = log.filter(_ -> mounted)
-                .map(id -> new HostView.WalIdentity(id, restored().orElse(cluster)));
+    Optional<SimulatedData> visibleData() {
+        return data.filter(_ -> mounted);
+    }
+
+    HostView.Facts facts(boolean withFocus) {
+        var wal = visibleData().map(own -> new HostView.WalIdentity(own.member, own.cluster));
         var names = new TreeSet<>(entries);
         wal.ifPresent(_ -> names.add("member"));
         aside.keySet().forEach(suffix -> names.add("member." + suffix));
-        var data = new HostView.DataDirectory(DATA, true, "700", owner, List.copyOf(names), wal);
+        var directory = new HostView.DataDirectory(DATA, true, "700", owner, List.copyOf(names), wal)
+                .at(visibleData().map(SimulatedData::times));
         return new HostView.Facts(
                 machineId,
                 bootId(),
                 name,
                 Duration.ZERO,
                 new HostView.Unit(unit()),
-                masked && !withFocus ? Optional.empty() : Optional.of(data),
+                masked && !withFocus ? Optional.empty() : Optional.of(directory),
                 freeBytes,
-                log.isPresent() ? LOG_BYTES : 0,
+                data.isPresent() ? LOG_BYTES : 0,
                 Optional.of(installed),
                 List.of("/usr/bin/etcdutl", "/usr/bin/etcdctl"),
                 mounted
@@ -264,12 +309,6 @@ final class SimulatedHost {
                                 new TreeSet<>(),
                                 List.of()),
                 Map.of());
-    }
-
-    /// Returns the cluster that the data was restored for, if that cluster has not started yet.
-    private Optional<ClusterId> restored() {
-        return founding.flatMap(made -> Genesis.of(made.token(), SimulatedSystemd.founders(made.initialCluster())))
-                .map(Genesis::clusterId);
     }
 
     private HostView.UnitFacts unit() {

@@ -6,6 +6,8 @@ import dev.quorate.core.cluster.Evidence;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.plan.Probe;
 import dev.quorate.core.port.Clock;
@@ -15,6 +17,7 @@ import dev.quorate.core.port.Outcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// The hosts as one sees them over SSH. Guarded by its cluster.
 final class SimulatedHosts {
@@ -36,16 +39,13 @@ final class SimulatedHosts {
     HostView look(Address address, Optional<HostFocus> focus) {
         var evidence = new Evidence(clock.now(), "ssh " + address, AT_ONCE);
         return reached(address)
-                .<HostView>map(host -> new HostView.Reached(
-                        address,
-                        evidence,
-                        host.facts(host.log.map(world.raft::clusterOf).orElse(world.raft.id), focus.isPresent())))
+                .<HostView>map(host -> new HostView.Reached(address, evidence, host.facts(focus.isPresent())))
                 .orElseGet(() -> new HostView.Unreached(
                         address, evidence, HostView.Obstacle.UNREACHABLE, noRoute(address), "Bring the host up."));
     }
 
     Optional<HostExam> examine(Address address) {
-        return reached(address).map(host -> SimulatedExam.of(host, world.raft, clock.now()));
+        return reached(address).map(host -> SimulatedExam.of(host, clock.now()));
     }
 
     Outcome act(Action.OnHost action, Duration deadline) {
@@ -56,11 +56,8 @@ final class SimulatedHosts {
     }
 
     private Outcome done(SimulatedHost host, Action.OnHost action) {
-        var outcome = SimulatedSystemd.act(host, action);
+        var outcome = new SimulatedSystemd(world, clock.now()).act(host, action);
         if (outcome instanceof Outcome.Done) {
-            if (action instanceof Action.SendSnapshot sent) {
-                world.sent = Optional.ofNullable(world.saved.get(sent.sha256()));
-            }
             world.acts.add(action.getClass().getSimpleName() + " " + action.host());
             world.settle();
         }
@@ -81,6 +78,7 @@ final class SimulatedHosts {
             case Probe.Listener _ -> host.running ? MET : new Probe.Result.Unmet("nothing listens");
             case Probe.Connection(_, var to) ->
                 world.at(to.address())
+                        .filter(peer -> !peer.isCutOff)
                         .map(peer -> peer.running ? MET : new Probe.Result.Reset())
                         .orElseGet(() -> new Probe.Result.Unmet("No route to host"));
             case Probe.Reload _,
@@ -103,16 +101,21 @@ final class SimulatedHosts {
         };
     }
 
-    LogRead readLog(Address address, String dataDirectory) {
+    LogRead readLog(Address address, Function<SimulatedHost, LogRead> reader) {
         return reached(address)
-                .map(host -> host.readLog(dataDirectory, world.raft))
+                .map(reader)
                 .orElseGet(() -> new LogRead.NotRead(noRoute(address) + ". Bring the host up."));
     }
 
-    Optional<DatabaseEnd> readSetAside(Address address, String directory) {
+    Shared hasLogged(Address address, LogEntry entry) {
         return reached(address)
-                .flatMap(host -> host.logIn(directory))
-                .map(member -> world.raft.copy(member).database());
+                .flatMap(SimulatedHost::visibleData)
+                .map(data -> data.hasLogged(entry))
+                .orElse(Shared.UNKNOWN);
+    }
+
+    Optional<DatabaseEnd> readSetAside(Address address, String directory) {
+        return reached(address).flatMap(host -> host.dataIn(directory)).map(SimulatedData::database);
     }
 
     /// An unreachable host sends no lines.
@@ -136,7 +139,7 @@ final class SimulatedHosts {
     }
 
     private Optional<SimulatedHost> reached(Address address) {
-        return world.at(address).filter(host -> host.reachable);
+        return world.at(address).filter(host -> host.reachable && !host.isCutOff);
     }
 
     private static String noRoute(Address address) {

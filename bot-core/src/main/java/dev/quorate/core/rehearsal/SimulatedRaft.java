@@ -1,225 +1,213 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.Fingerprint;
-import dev.quorate.core.cluster.LogEnd;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Quorum;
 import dev.quorate.core.cluster.Url;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.Clock;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
-/// What the members agree on: the list, the leader, the revision. Applies a change when a majority is there
-/// and keeps it pending when it is not, as etcd does with a request that a frozen follower has not
-/// acknowledged. Guarded by its cluster.
+/// Elections and replication among the running members. Each member goes by its own data alone, so one that has lost
+/// data votes for a leader that lacks it, and two clusters can run side by side. Guarded by its cluster.
 final class SimulatedRaft {
-    ClusterId id = new ClusterId(0x181c969f82c4656L);
-    final TreeMap<MemberId, Member> members = new TreeMap<>();
-    final Set<MemberId> removed = new TreeSet<>();
-    /// The members that joined as learners and were promoted.
-    final Set<MemberId> promoted = new TreeSet<>();
-    final List<Alarm> alarms = new ArrayList<>();
-    /// How far the log's index is ahead of the revision.
-    private static final long AHEAD = 10;
+    private static final Comparator<SimulatedMember> BY_ID = Comparator.comparing(one -> one.data.member);
 
-    private final List<Change> pending = new ArrayList<>();
-    private final Map<MemberId, SimulatedCopy> copies = new TreeMap<>();
-    private final SimulatedHistories histories = new SimulatedHistories();
+    /// Whether etcd is at its worst: of all members that can win an election, the one with the least data does, and a
+    /// leader overwrites a member that has other data (etcd-io/etcd#12227). Otherwise that member exits.
+    boolean isAtWorst;
 
-    /// The member lists of the cluster ids that are not in use, the first id first.
-    private final LinkedHashMap<ClusterId, List<Member>> formers = new LinkedHashMap<>();
+    private final List<SimulatedHost> hosts;
+    private final Clock clock;
+    private int added;
+    private int changes;
 
-    MemberId leader = MemberId.NOBODY;
-    long term = 2;
-    long revision = 41;
-    int added;
-
-    /// The fewest healthy voters beyond a majority that there ever were; negative when quorum was lost.
-    private int leastTolerance = Integer.MAX_VALUE;
-
-    Quorum quorum(Predicate<Member> answers) {
-        var voters = members.values().stream().filter(Member::voter).toList();
-        return new Quorum(voters.size(), (int) voters.stream().filter(answers).count());
+    SimulatedRaft(List<SimulatedHost> hosts, Clock clock) {
+        this.hosts = hosts;
+        this.clock = clock;
     }
 
-    /// Elects a leader if there is a majority and no leader, and applies pending changes.
-    void settle(Predicate<Member> answers) {
-        var quorum = quorum(answers);
-        leastTolerance = Math.min(leastTolerance, quorum.failureTolerance());
-        if (!quorum.holds()) {
-            leader = MemberId.NOBODY;
+    /// The processes that run, are not frozen, and have a network.
+    private List<SimulatedMember> connected() {
+        return hosts.stream()
+                .filter(SimulatedHost::answers)
+                .flatMap(host -> host.process.stream())
+                .toList();
+    }
+
+    /// The processes of this member's list that it can reach, itself included.
+    List<SimulatedMember> peersOf(SimulatedData data) {
+        return connected().stream()
+                .filter(peer -> peer.data.cluster.equals(data.cluster)
+                        && data.find(peer.data.member).isPresent())
+                .toList();
+    }
+
+    Quorum quorum(SimulatedData data) {
+        return quorum(data, peersOf(data));
+    }
+
+    private static Quorum quorum(SimulatedData data, List<SimulatedMember> present) {
+        var voters = data.members.stream().filter(Member::voter).toList();
+        return new Quorum(voters.size(), (int) voters.stream()
+                .filter(voter -> present.stream().anyMatch(peer -> peer.data.member.equals(voter.id())))
+                .count());
+    }
+
+    List<SimulatedMember> leaders() {
+        return connected().stream().filter(SimulatedMember::leads).toList();
+    }
+
+    /// Elects a leader wherever there is a majority without one, and lets each leader replicate. A change that was
+    /// proposed without a leader is applied once there is one, as etcd does when a frozen follower wakes up.
+    void settle() {
+        var running = connected();
+        running.stream()
+                .filter(one -> running.stream().anyMatch(other -> other.knowsAsRemoved(one)))
+                .toList()
+                .forEach(
+                        one -> one.host.exit("server error: the member has been permanently removed from the cluster"));
+        var former = leaders().stream().filter(this::keepsLead).toList();
+        hosts.forEach(host -> host.process.ifPresent(process -> process.leader = Optional.empty()));
+        former.forEach(leader -> lead(leader, leader.data.term));
+        connected().stream()
+                .filter(one -> one.leader.isEmpty())
+                .sorted(isAtWorst ? Comparator.comparing(one -> one.data.revision) : BY_ID)
+                .forEach(this::campaign);
+        for (var process : connected()) {
+            if (process.leader.isPresent() && !process.pending.isEmpty()) {
+                var change = process.pending.removeFirst();
+                commit(process.leader.get(), data -> apply(change, data));
+                return;
+            }
+        }
+    }
+
+    /// A leader steps down when it hears of a later term.
+    private boolean keepsLead(SimulatedMember leader) {
+        return leader.data.isVoter(leader.data.member)
+                && peersOf(leader.data).stream().allMatch(peer -> peer.data.term <= leader.data.term);
+    }
+
+    private void campaign(SimulatedMember candidate) {
+        var free = leaderless(candidate);
+        var votes = free.stream()
+                .filter(voter -> candidate.data.isUpToDateFor(voter.data))
+                .toList();
+        if (free.contains(candidate)
+                && candidate.data.isVoter(candidate.data.member)
+                && quorum(candidate.data, votes).holds()) {
+            takeOver(candidate);
+        }
+    }
+
+    private List<SimulatedMember> leaderless(SimulatedMember process) {
+        return peersOf(process.data).stream()
+                .filter(peer -> peer.leader.isEmpty())
+                .toList();
+    }
+
+    /// A new leader knows nothing of what the others once had.
+    private void takeOver(SimulatedMember winner) {
+        winner.matched.clear();
+        var term = peersOf(winner.data).stream()
+                .mapToLong(peer -> peer.data.term)
+                .max()
+                .orElseThrow();
+        lead(winner, term + 1);
+    }
+
+    private void lead(SimulatedMember leader, long term) {
+        leaderless(leader).forEach(peer -> objection(peer, leader).ifPresent(peer.host::exit));
+        var followers = leaderless(leader);
+        if (!followers.contains(leader) || !quorum(leader.data, followers).holds()) {
             return;
         }
-        var leads =
-                Optional.ofNullable(members.get(leader)).filter(Member::voter).filter(answers);
-        if (leads.isEmpty()) {
-            leader = members.values().stream()
-                    .filter(Member::voter)
-                    .filter(answers)
-                    .findFirst()
-                    .orElseThrow()
-                    .id();
-            term++;
+        if (leader.data.term != term) {
+            leader.data.term = term;
+            leader.data.written = clock.now();
         }
-        var due = List.copyOf(pending);
-        pending.clear();
-        due.forEach(this::apply);
-        members.values().stream().filter(answers).forEach(this::replicate);
+        followers.forEach(follower -> follower.publishIn(leader.data));
+        raiseClusterVersion(leader.data, followers);
+        for (var follower : followers) {
+            follower.data.follow(leader.data, clock.now());
+            follower.leader = Optional.of(leader);
+            follower.isReady = true;
+            leader.matched.put(follower.data.member, leader.data.index);
+        }
     }
 
-    /// Returns the member's own data: what was agreed on while it answered.
-    SimulatedCopy copy(MemberId member) {
-        return copies.getOrDefault(member, SimulatedCopy.NOTHING);
+    /// Returns the last words of a member that cannot follow this leader.
+    private Optional<String> objection(SimulatedMember peer, SimulatedMember leader) {
+        var matched = leader.matched.getOrDefault(peer.data.member, 0L);
+        if (matched > peer.data.index) {
+            return Optional.of("panic: tocommit(" + matched + ") is out of range [lastIndex(" + peer.data.index
+                    + ")]. Was the raft log corrupted, truncated, or lost?");
+        }
+        if (!isAtWorst && !leader.data.newest.includes(peer.data.newest)) {
+            return Optional.of("panic: entry " + peer.data.index + " conflict with committed entry");
+        }
+        return peer.host.downgradeError(leader.data);
     }
 
-    boolean has(int history, long at) {
-        return histories.has(history, at, revision);
+    /// etcd waits until it knows the version of every member, and never lowers the cluster's by itself.
+    private static void raiseClusterVersion(SimulatedData data, List<SimulatedMember> followers) {
+        if (followers.size() >= data.members.size()) {
+            data.clusterVersion = followers.stream()
+                    .map(follower -> follower.host.runs)
+                    .min(Comparator.naturalOrder())
+                    .map(oldest -> new Version(oldest.major(), oldest.minor(), 0));
+        }
     }
 
-    /// Whether a member with this data can follow the others: they have all that it has.
-    boolean canFollow(MemberId member) {
-        var copy = copy(member);
-        return copy.equals(SimulatedCopy.NOTHING) || has(copy.history(), copy.revision());
+    /// Changes the leader's data, and with it that of its followers.
+    void commit(SimulatedMember leader, Consumer<SimulatedData> change) {
+        change.accept(leader.data);
+        connected().stream()
+                .filter(follower -> follower.leader.equals(Optional.of(leader)))
+                .forEach(follower -> follower.data.follow(leader.data, clock.now()));
+        settle();
     }
 
-    /// Resets these members to an earlier revision, with no leader.
-    void goBack(List<MemberId> those, long to) {
-        histories.fork(histories.current(), to);
-        revision = to;
-        leader = MemberId.NOBODY;
-        pending.clear();
-        those.forEach(this::replicate);
+    /// Returns whether the change was committed. If not, it stays pending for as long as this process lives.
+    boolean propose(Change change, SimulatedMember via) {
+        via.pending.add(change);
+        settle();
+        return via.pending.isEmpty();
     }
 
-    long index() {
-        return revision + AHEAD;
-    }
-
-    private void replicate(Member member) {
-        replicate(member.id());
-    }
-
-    private void replicate(MemberId member) {
-        copies.put(
-                member,
-                new SimulatedCopy(histories.current(), revision, new LogEnd(term, index(), index(), term, false)));
-    }
-
-    void propose(Change change, Predicate<Member> answers) {
-        pending.add(change);
-        settle(answers);
-    }
-
-    boolean isPending() {
-        return !pending.isEmpty();
-    }
-
-    private void apply(Change change) {
+    private void apply(Change change, SimulatedData data) {
         switch (change) {
-            case Change.RemoveMember(var member) -> {
-                members.remove(member);
-                removed.add(member);
-            }
-            case Change.AddLearner(var url) -> add(url, true);
-            case Change.AddVoter(var url) -> add(url, false);
+            case Change.RemoveMember(var member) -> data.remove(member);
+            case Change.AddLearner(var url) -> data.put(newMember(url, true));
+            case Change.AddVoter(var url) -> data.put(newMember(url, false));
             case Change.Promote(var url) ->
-                withPeerUrl(url).ifPresent(member -> {
-                    promoted.add(member.id());
-                    members.put(
-                            member.id(),
-                            new Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(), false));
+                data.find(url).ifPresent(member -> {
+                    data.promoted = SimulatedData.plus(data.promoted, member.id());
+                    data.put(new Member(member.id(), member.name(), member.peerUrls(), member.clientUrls(), false));
                 });
-            case Change.MoveLeader(_, var to) -> {
-                leader = to;
-                term++;
-            }
-            case Change.None _, Change.Stop _, Change.Start _, Change.StandAlone _ -> {}
+            case Change.None _, Change.MoveLeader _, Change.Stop _, Change.Start _, Change.StandAlone _ -> {}
         }
-        revision++;
+        data.append(nextNumber(), clock.now());
     }
 
-    void add(Url peerUrl, boolean learner) {
+    void moveLeader(SimulatedMember from, SimulatedMember to) {
+        peersOf(from.data).forEach(peer -> peer.leader = Optional.empty());
+        takeOver(to);
+    }
+
+    int nextNumber() {
+        return ++changes;
+    }
+
+    Member newMember(Url peerUrl, boolean learner) {
         var id = MemberId.parse(Fingerprint.sha256(peerUrl + " " + added++).substring(0, 16))
                 .orElseThrow();
-        members.put(id, new Member(id, "", List.of(peerUrl), List.of(), learner));
-    }
-
-    void rename(MemberId member, Url peerUrl) {
-        members.computeIfPresent(
-                member, (id, was) -> new Member(id, was.name(), List.of(peerUrl), was.clientUrls(), was.learner()));
-    }
-
-    /// The member drops all others from its list. Changes that it never received are lost.
-    void standAlone(MemberId member) {
-        members.keySet().removeIf(id -> !id.equals(member));
-        pending.clear();
-        revision = copy(member).revision();
-        histories.fork(copy(member).history(), revision);
-        leader = MemberId.NOBODY;
-    }
-
-    /// Creates a new cluster of these founders, none of which has started yet.
-    void refound(ClusterId cluster, List<Member> founders, long at, List<Alarm> stored) {
-        become(cluster, founders);
-        alarms.clear();
-        alarms.addAll(stored);
-        histories.fork(histories.current(), Math.min(at, revision));
-        revision = at;
-    }
-
-    /// Returns to the id and the members that it had before the first restore.
-    void returnToFirstId() {
-        Optional.ofNullable(formers.firstEntry()).ifPresent(first -> returnTo(first.getKey()));
-    }
-
-    void returnTo(ClusterId former) {
-        if (!former.equals(id)) {
-            become(former, formers.getOrDefault(former, List.of()));
-        }
-    }
-
-    private void become(ClusterId cluster, List<Member> list) {
-        formers.put(id, List.copyOf(members.values()));
-        id = cluster;
-        members.clear();
-        list.forEach(member -> members.put(member.id(), member));
-        pending.clear();
-        leader = MemberId.NOBODY;
-    }
-
-    /// The cluster that this member's log belongs to.
-    ClusterId clusterOf(MemberId member) {
-        return formers.entrySet().stream()
-                .filter(former ->
-                        former.getValue().stream().anyMatch(one -> one.id().equals(member)))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(id);
-    }
-
-    /// The member has come up and published itself.
-    void publish(Member member, String name, Url clientUrl) {
-        members.put(
-                member.id(), new Member(member.id(), name, member.peerUrls(), List.of(clientUrl), member.learner()));
-    }
-
-    Optional<Member> withPeerUrl(Url url) {
-        return members.values().stream()
-                .filter(member -> member.hasPeerUrl(url))
-                .findFirst();
-    }
-
-    int leastTolerance() {
-        return leastTolerance;
+        return new Member(id, "", List.of(peerUrl), List.of(), learner);
     }
 }

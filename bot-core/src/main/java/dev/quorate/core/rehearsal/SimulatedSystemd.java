@@ -1,18 +1,13 @@
 package dev.quorate.core.rehearsal;
 
-import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.Url;
 import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Outcome;
-import java.util.Arrays;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /// Applies actions to a simulated host. Each action is idempotent.
-final class SimulatedSystemd {
-    private SimulatedSystemd() {}
-
-    static Outcome act(SimulatedHost host, Action.OnHost action) {
+record SimulatedSystemd(SimulatedWorld world, Instant now) {
+    Outcome act(SimulatedHost host, Action.OnHost action) {
         return switch (action) {
             case Action.Fence _, Action.StopMember _ -> {
                 host.masked = true;
@@ -61,8 +56,9 @@ final class SimulatedSystemd {
             // A simulated member commits each entry at once.
             case Action.CommitLog _ -> done();
             case Action.BackUpData(_, _, var suffix) -> backUp(host, suffix);
-            case Action.SendSnapshot(_, _, _, _, var name) -> {
-                host.entries.add(name);
+            case Action.SendSnapshot sent -> {
+                host.entries.add(sent.name());
+                host.snapshots.put(sent.name(), sent.sha256());
                 yield done();
             }
             case Action.RestoreData made -> restore(host, made);
@@ -73,7 +69,7 @@ final class SimulatedSystemd {
         if (host.running) {
             return refused(host, "a process holds files in " + SimulatedHost.DATA + "; stop it first");
         }
-        if (host.log.isPresent() && host.isAside(suffix)) {
+        if (host.data.isPresent() && host.isAside(suffix)) {
             return bothExist(host, suffix);
         }
         host.setAside(suffix);
@@ -81,7 +77,7 @@ final class SimulatedSystemd {
     }
 
     private static Outcome putBack(SimulatedHost host, String suffix) {
-        if (host.log.isPresent()) {
+        if (host.data.isPresent()) {
             return host.isAside(suffix) ? bothExist(host, suffix) : done();
         }
         if (!host.isAside(suffix)) {
@@ -105,7 +101,7 @@ final class SimulatedSystemd {
             host.says("Stopping " + SimulatedHost.UNIT + " - etcd2...");
             host.says("Stopped " + SimulatedHost.UNIT + " - etcd2.");
         }
-        host.running = false;
+        host.halt();
         host.wanted = false;
         return done();
     }
@@ -131,7 +127,7 @@ final class SimulatedSystemd {
     }
 
     private static Outcome backUp(SimulatedHost host, String suffix) {
-        if (host.log.isEmpty()) {
+        if (host.data.isEmpty()) {
             return refused(host, "there is no member to back up");
         }
         host.entries.add("backup." + suffix);
@@ -139,31 +135,29 @@ final class SimulatedSystemd {
         return done();
     }
 
-    private static Outcome copy(SimulatedHost host, String suffix) {
-        if (host.log.isEmpty() || host.running) {
+    private Outcome copy(SimulatedHost host, String suffix) {
+        if (host.data.isEmpty() || host.running) {
             return refused(host, host.running ? "a process holds files there" : "there is no member to copy");
         }
-        host.copy(suffix);
+        host.copy(suffix, now);
         return done();
     }
 
-    /// Computes the founders' ids as etcd does. The new cluster comes into being when its first member starts.
-    private static Outcome restore(SimulatedHost host, Action.RestoreData made) {
-        if (host.log.isPresent() || !host.entries.contains(made.snapshotName())) {
+    /// The data keeps the snapshot's keys and alarms, and begins a new log. A snapshot that was not saved from this
+    /// simulation is taken to be current.
+    private Outcome restore(SimulatedHost host, Action.RestoreData made) {
+        if (host.data.isPresent() || !host.entries.contains(made.snapshotName())) {
             return refused(host, "member exists, or the snapshot does not");
         }
-        host.log = Genesis.of(made.token(), founders(made.initialCluster()))
-                .map(genesis -> genesis.memberIds().get(made.memberName()));
-        host.founding = Optional.of(made);
+        var snapshot = world.saved.getOrDefault(host.snapshots.get(made.snapshotName()), world.agreed);
+        host.data = SimulatedData.found(made.token(), made.initialCluster(), made.memberName(), now);
+        host.data.ifPresent(data -> {
+            data.newest = snapshot.newest.withoutEntry();
+            data.revision = snapshot.revision + made.bump();
+            data.compacted = made.bump() > 0 ? data.revision : snapshot.compacted;
+            data.alarms = snapshot.alarms;
+        });
         return done();
-    }
-
-    static List<Genesis.Founder> founders(String initialCluster) {
-        return Arrays.stream(initialCluster.split(",", -1))
-                .map(seat -> seat.split("=", 2))
-                .map(seat ->
-                        new Genesis.Founder(seat[0], List.of(Url.parse(seat[1]).orElseThrow())))
-                .toList();
     }
 
     private static Outcome refused(SimulatedHost host, String why) {

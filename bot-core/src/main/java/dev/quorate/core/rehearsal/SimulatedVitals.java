@@ -10,7 +10,6 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,21 +22,25 @@ final class SimulatedVitals {
     static Vitals at(
             Url endpoint, Set<Vitals.Part> parts, SimulatedWorld world, SimulatedDatabases databases, Instant now) {
         var member = world.listening(endpoint);
-        var answers = member.filter(world::answers).isPresent();
+        var answering = member.filter(SimulatedMember::answersClients);
         var blocked = databases.isBlocked(endpoint.address());
         Contact port = member.isEmpty() ? new Contact.Refused() : new Contact.Open();
         return new Vitals(
                         Credentials.NONE,
                         port,
                         Optional.empty(),
-                        answers && parts.contains(Vitals.Part.METRICS)
-                                ? List.of(metrics(world.raft.revision, databases.quota(), blocked, now))
-                                : List.of())
-                .holding(answers && !blocked ? databases.contents(endpoint.address(), parts) : Contents.UNKNOWN);
+                        answering.filter(_ -> parts.contains(Vitals.Part.METRICS)).stream()
+                                .map(one -> metrics(one.data, databases.quotaOf(one), blocked, now))
+                                .toList())
+                .holding(
+                        answering.isPresent() && !blocked
+                                ? databases.contents(endpoint.address(), parts)
+                                : Contents.UNKNOWN);
     }
 
-    private static Metrics metrics(long revision, long quota, boolean blocked, Instant now) {
-        var entries = revision + 10;
+    private static Metrics metrics(SimulatedData data, long quota, boolean blocked, Instant now) {
+        var entries = data.index;
+        var revision = data.revision;
         var values = new HashMap<Metrics.Series, Double>();
         Map.of(
                         Metric.QUOTA,
@@ -63,6 +66,9 @@ final class SimulatedVitals {
                 .forEach((metric, value) -> values.put(
                         new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double) value));
         values.put(new Metrics.Series(Metric.WAL_FSYNC, MemberId.NOBODY, 0.004), (double) entries);
+        data.clusterVersion.ifPresent(version -> values.put(
+                new Metrics.Series(Metric.CLUSTER_VERSION, MemberId.NOBODY, Double.POSITIVE_INFINITY),
+                (double) version.minor()));
         return new Metrics(now, values);
     }
 }

@@ -2,12 +2,12 @@ package dev.quorate.core.rehearsal;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Change;
-import dev.quorate.core.cluster.Genesis;
-import dev.quorate.core.cluster.Member;
-import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
-import dev.quorate.core.plan.Action;
+import dev.quorate.core.port.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,56 +15,85 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// The state of the simulation: the hosts, and what their members agree on. It settles as time passes. Guarded by its
+/// The state of the simulation: the hosts, and the members that run on them. It settles as time passes. Guarded by its
 /// cluster.
 final class SimulatedWorld {
-    final SimulatedRaft raft = new SimulatedRaft();
+    private static final ClusterId FIRST_ID = new ClusterId(0x181c969f82c4656L);
+    private static final long FIRST_REVISION = 41;
+    /// How far the index of the first log is ahead of its revision.
+    private static final long AHEAD = 10;
+
+    final SimulatedRaft raft;
+    final List<SimulatedHost> hosts;
     /// What all members run at first.
     final Version version;
     /// Every changing action that took effect, in order.
     final List<String> acts = new ArrayList<>();
+    /// The content of the saved snapshots, by checksum.
+    final Map<String, SimulatedData> saved = new HashMap<>();
+    /// The data of the last member that led. Whoever asks about "the cluster" means this one.
+    SimulatedData agreed;
+    /// The fewest healthy voters beyond a majority that there ever were; negative when quorum was lost.
+    int leastTolerance = Integer.MAX_VALUE;
 
-    /// The saved snapshots by checksum, and the one that was last sent to a host.
-    final Map<String, Snapshot> saved = new HashMap<>();
-
-    Optional<Snapshot> sent = Optional.empty();
-
-    private final List<SimulatedHost> hosts;
+    private final Clock clock;
     private final int members;
+    /// The last data of each member that ever ran, even if no disk has it any more.
+    private final Map<MemberId, SimulatedData> known = new HashMap<>();
+    /// What was last agreed on under the first cluster id.
+    private SimulatedData first;
 
-    SimulatedWorld(SimulatedCluster.Size size, Version version) {
+    SimulatedWorld(SimulatedCluster.Size size, Version version, Clock clock) {
         this.version = version;
+        this.clock = clock;
         hosts = IntStream.rangeClosed(1, size.hosts())
                 .mapToObj(number -> new SimulatedHost(number, size.kind(number), version))
                 .toList();
-        hosts.subList(0, size.members()).forEach(this::found);
+        raft = new SimulatedRaft(hosts, clock);
         members = size.members();
+        first = new SimulatedData(FIRST_ID, MemberId.NOBODY, clock.now());
+        first.term = 2;
+        first.index = AHEAD + 1;
+        while (first.revision < FIRST_REVISION) {
+            first.append(raft.nextNumber(), clock.now());
+        }
+        hosts.subList(0, members).forEach(host -> first.put(raft.newMember(host.peerUrl(), false)));
+        hosts.subList(0, members).forEach(host -> host.run(firstDataOf(host)));
+        agreed = first;
         settle();
     }
 
-    /// All hosts lose power. Those in `first` come back first, with the data of an earlier revision, and continue from
-    /// it as a majority. The others then return with their own data. Old disks and static lists both have
-    /// the id from before any restore.
-    void goBack(long revision, List<Integer> first) {
-        hosts.forEach(host -> host.running = false);
-        raft.returnToFirstId();
-        first.stream()
-                .map(this::host)
-                .forEach(host -> raft.withPeerUrl(host.peerUrl())
-                        .filter(_ -> host.log
-                                .filter(id -> !raft.clusterOf(id).equals(raft.id))
-                                .isPresent())
-                        .ifPresent(member -> host.log = Optional.of(member.id())));
-        raft.goBack(first.stream().flatMap(number -> host(number).log.stream()).toList(), revision);
+    private SimulatedData firstDataOf(SimulatedHost host) {
+        var data = new SimulatedData(
+                FIRST_ID, first.find(host.peerUrl()).orElseThrow().id(), clock.now());
+        data.follow(first, clock.now());
+        return data;
+    }
+
+    /// All hosts lose power. Those in `early` come back first, with another history that ends at this revision, and
+    /// continue from it as a majority. The others then return with their own data. Old disks and static lists both
+    /// have the id from before any restore.
+    void goBack(long revision, List<Integer> early) {
+        hosts.forEach(SimulatedHost::halt);
+        var newest = first.newest.at(revision);
+        if (newest.revision < revision) {
+            newest = new SimulatedChange(
+                    newest, revision, new LogEntry(first.term, revision + AHEAD, raft.nextNumber()));
+        }
+        for (var number : early) {
+            var data = firstDataOf(host(number));
+            data.newest = newest;
+            data.revision = revision;
+            data.index = revision + AHEAD;
+            host(number).data = Optional.of(data);
+        }
+        early.stream().map(this::host).filter(SimulatedHost::isDue).forEach(this::start);
+        raft.settle();
         settle();
     }
 
-    private void found(SimulatedHost host) {
-        raft.add(host.peerUrl(), false);
-        var member = raft.withPeerUrl(host.peerUrl()).orElseThrow();
-        raft.publish(member, host.machineId, host.clientUrl());
-        host.log = Optional.of(member.id());
-        host.running = true;
+    SimulatedData copyDataOf(MemberId member) {
+        return Optional.ofNullable(known.get(member)).orElseThrow().copy(clock.now());
     }
 
     List<Url> endpoints() {
@@ -86,102 +115,57 @@ final class SimulatedWorld {
     }
 
     /// Returns the member whose process listens at this endpoint, even if it is frozen.
-    Optional<Member> listening(Url endpoint) {
-        return at(endpoint.address())
-                .filter(host -> host.running)
-                .flatMap(host -> host.log)
-                .map(raft.members::get);
+    Optional<SimulatedMember> listening(Url endpoint) {
+        return at(endpoint.address()).flatMap(host -> host.process);
     }
 
-    Version versionOf(Member member) {
-        return hosts.stream()
-                .filter(host -> host.running && host.log.equals(Optional.of(member.id())))
-                .map(host -> host.runs)
-                .findFirst()
-                .orElse(version);
+    Optional<SimulatedMember> leader() {
+        return raft.leaders().stream()
+                .filter(leader -> leader.data.equals(agreed))
+                .findFirst();
     }
 
-    boolean answers(Member member) {
-        return hosts.stream().anyMatch(host -> host.answers() && host.log.equals(Optional.of(member.id())));
-    }
-
+    /// Proposes at the leader, or else at any member that runs.
     void propose(Change change) {
-        raft.propose(change, this::answers);
+        leader().or(() -> raft.peersOf(agreed).stream().findFirst()).ifPresent(via -> raft.propose(change, via));
+        settle();
     }
 
-    /// Starts the units that should be running, then lets the members elect a leader and apply pending changes.
+    /// Call it after each change. The members elect a leader and apply pending changes, and wanted units start.
     void settle() {
-        hosts.stream()
-                .filter(host -> host.wanted && !host.running && !host.masked)
-                .forEach(this::start);
-        raft.settle(this::answers);
+        raft.settle();
+        remember();
+        restartFailedUnits();
     }
 
-    /// Starts etcd. An existing log alone decides its identity; without a log, the bootstrap settings do.
+    void restartFailedUnits() {
+        var due = hosts.stream().filter(SimulatedHost::isDue).toList();
+        if (due.isEmpty()) {
+            return;
+        }
+        // A member with data is up long before one without has asked its peers.
+        due.stream().filter(host -> host.data.isPresent()).forEach(this::start);
+        due.stream().filter(host -> host.data.isEmpty()).forEach(this::start);
+        if (due.stream().anyMatch(host -> host.running)) {
+            raft.settle();
+        }
+        due.stream().filter(host -> host.process.isPresent()).forEach(host -> {
+            host.says("ready to serve client requests");
+            host.says("Started " + SimulatedHost.UNIT + " - etcd2.");
+        });
+        remember();
+    }
+
+    private void remember() {
+        agreed = leader().or(() -> raft.leaders().stream().findFirst())
+                .map(leader -> leader.data)
+                .orElse(agreed);
+        first = agreed.cluster.equals(FIRST_ID) ? agreed : first;
+        hosts.forEach(host -> host.process.ifPresent(member -> known.put(member.data.member, member.data)));
+        leastTolerance = Math.min(leastTolerance, raft.quorum(agreed).failureTolerance());
+    }
+
     private void start(SimulatedHost host) {
-        host.founding.ifPresent(this::found);
-        host.founding = Optional.empty();
-        host.log.filter(_ -> standsAlone(host)).map(raft::clusterOf).ifPresent(raft::returnTo);
-        host.says("Starting " + SimulatedHost.UNIT + " - etcd2...");
-        if (host.log.isEmpty() && host.startsAsProxy() && !host.cannotStart()) {
-            host.becomesProxy();
-            host.says("proxy: this proxy supports v2 API only!");
-            return;
-        }
-        var member = host.cannotStart() || host.startsAsProxy()
-                ? Optional.<Member>empty()
-                : host.log.isPresent()
-                        ? host.log
-                                .filter(id -> standsAlone(host) || raft.canFollow(id))
-                                .map(raft.members::get)
-                        : joining(host);
-        if (member.isEmpty()) {
-            host.restarts++;
-            host.says(SimulatedHost.UNIT + ": Main process exited, code=exited, status=1/FAILURE");
-            return;
-        }
-        host.running = true;
-        host.runs = host.installed;
-        host.log = Optional.of(member.get().id());
-        if (standsAlone(host)) {
-            raft.standAlone(member.get().id());
-        }
-        raft.publish(member.get(), host.environment().getOrDefault("ETCD_NAME", "default"), host.clientUrl());
-        host.says("ready to serve client requests");
-        host.says("Started " + SimulatedHost.UNIT + " - etcd2.");
-    }
-
-    private static boolean standsAlone(SimulatedHost host) {
-        return host.environment().containsKey("ETCD_FORCE_NEW_CLUSTER");
-    }
-
-    /// The first restored member to start creates its cluster.
-    private void found(Action.RestoreData made) {
-        Genesis.of(made.token(), SimulatedSystemd.founders(made.initialCluster()))
-                .filter(genesis -> !genesis.clusterId().equals(raft.id))
-                .ifPresent(genesis -> raft.refound(
-                        genesis.clusterId(),
-                        SimulatedSystemd.founders(made.initialCluster()).stream()
-                                .map(founder -> new Member(
-                                        Optional.ofNullable(genesis.memberIds().get(founder.name()))
-                                                .orElseThrow(),
-                                        "",
-                                        founder.peerUrls(),
-                                        List.of(),
-                                        false))
-                                .toList(),
-                        sent.map(Snapshot::revision).orElse(raft.revision) + made.bump(),
-                        sent.map(Snapshot::alarms).orElse(List.of())));
-    }
-
-    private Optional<Member> joining(SimulatedHost host) {
-        var settings = host.environment();
-        var discovers = settings.containsKey("ETCD_DISCOVERY");
-        var joins = "existing".equals(settings.get("ETCD_INITIAL_CLUSTER_STATE"))
-                && settings.getOrDefault("ETCD_INITIAL_CLUSTER", "")
-                        .contains(host.peerUrl().toString());
-        return discovers || !joins
-                ? Optional.empty()
-                : raft.withPeerUrl(host.peerUrl()).filter(member -> !member.started());
+        new SimulatedStart(this, host, host.environment(), clock.now()).run();
     }
 }

@@ -1,0 +1,179 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.ClusterId;
+import dev.quorate.core.cluster.DataTimes;
+import dev.quorate.core.cluster.DatabaseEnd;
+import dev.quorate.core.cluster.Genesis;
+import dev.quorate.core.cluster.LogEnd;
+import dev.quorate.core.cluster.LogEntry;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import dev.quorate.core.cluster.Shared;
+import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.cluster.Version;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// One `member` directory: whose it is, and all that this member knows of its cluster. Every entry of its log is
+/// committed and applied. Its lists are immutable, so members can share them. Guarded by its cluster.
+final class SimulatedData {
+    final ClusterId cluster;
+    final MemberId member;
+    private final Instant born;
+    Instant written;
+
+    /// The end of the log.
+    long term = 1;
+
+    long index;
+    SimulatedChange newest = SimulatedChange.NONE;
+    long revision = 1;
+    long compacted;
+    /// Sorted by id.
+    List<Member> members = List.of();
+
+    List<MemberId> removed = List.of();
+    /// The members that joined as learners and were promoted.
+    List<MemberId> promoted = List.of();
+
+    List<Alarm> alarms = List.of();
+    /// Its patch is 0. Empty until a leader has seen all members run.
+    Optional<Version> clusterVersion = Optional.empty();
+
+    SimulatedData(ClusterId cluster, MemberId member, Instant born) {
+        this.cluster = cluster;
+        this.member = member;
+        this.born = born;
+        written = born;
+    }
+
+    /// Makes the data of one member of a new cluster, with the ids that etcd would compute. Empty if etcd would refuse.
+    static Optional<SimulatedData> found(String token, String initialCluster, String name, Instant now) {
+        var founders = parseFounders(initialCluster);
+        return Genesis.of(token, founders)
+                .flatMap(genesis -> Optional.ofNullable(genesis.memberIds().get(name))
+                        .map(own -> {
+                            var data = new SimulatedData(genesis.clusterId(), own, now);
+                            founders.forEach(founder -> data.put(new Member(
+                                    genesis.memberIds().getOrDefault(founder.name(), MemberId.NOBODY),
+                                    "",
+                                    founder.peerUrls(),
+                                    List.of(),
+                                    false)));
+                            data.index = founders.size();
+                            return data;
+                        }));
+    }
+
+    static List<Genesis.Founder> parseFounders(String initialCluster) {
+        return Arrays.stream(initialCluster.split(",", -1))
+                .map(seat -> seat.split("=", 2))
+                .map(seat ->
+                        new Genesis.Founder(seat[0], List.of(Url.parse(seat[1]).orElseThrow())))
+                .toList();
+    }
+
+    /// As `cp -a` does: the files keep their times, and the directory is new.
+    SimulatedData copy(Instant now) {
+        var copy = new SimulatedData(cluster, member, now);
+        copy.follow(this, now);
+        copy.written = written;
+        return copy;
+    }
+
+    /// Takes over all that the leader has, whatever was here.
+    void follow(SimulatedData leader, Instant now) {
+        if (index != leader.index || term != leader.term) {
+            written = now;
+        }
+        term = leader.term;
+        index = leader.index;
+        newest = leader.newest;
+        revision = leader.revision;
+        compacted = leader.compacted;
+        members = leader.members;
+        removed = leader.removed;
+        promoted = leader.promoted;
+        alarms = leader.alarms;
+        clusterVersion = leader.clusterVersion;
+    }
+
+    void append(int number, Instant now) {
+        newest = new SimulatedChange(newest, ++revision, new LogEntry(term, ++index, number));
+        written = now;
+    }
+
+    /// Raft's rule for a vote.
+    boolean isUpToDateFor(SimulatedData voter) {
+        return term != voter.term ? term > voter.term : index >= voter.index;
+    }
+
+    Optional<Member> find(MemberId id) {
+        return members.stream().filter(one -> one.id().equals(id)).findFirst();
+    }
+
+    Optional<Member> find(Url peerUrl) {
+        return members.stream().filter(one -> one.hasPeerUrl(peerUrl)).findFirst();
+    }
+
+    boolean isVoter(MemberId id) {
+        return find(id).filter(Member::voter).isPresent();
+    }
+
+    /// Adds the member, or replaces the one with its id.
+    void put(Member changed) {
+        members = Stream.concat(members.stream().filter(one -> !one.id().equals(changed.id())), Stream.of(changed))
+                .sorted()
+                .toList();
+    }
+
+    void remove(MemberId id) {
+        members = members.stream().filter(one -> !one.id().equals(id)).toList();
+        removed = plus(removed, id);
+    }
+
+    static <T> List<T> plus(List<T> list, T element) {
+        return Stream.concat(list.stream(), Stream.of(element)).distinct().toList();
+    }
+
+    /// After a compaction, a key that is missing may have been deleted.
+    Shared has(StoredChange change) {
+        if (newest.at(change.revision()).stored().key().equals(change.key())) {
+            return Shared.YES;
+        }
+        return change.revision() < compacted ? Shared.UNKNOWN : Shared.NO;
+    }
+
+    Shared hasLogged(LogEntry entry) {
+        return newest.history()
+                .takeWhile(change -> change.entry.index() >= entry.index())
+                .filter(change -> change.entry.index() == entry.index())
+                .findFirst()
+                .map(change -> change.entry.equals(entry) ? Shared.YES : Shared.NO)
+                .orElse(Shared.UNKNOWN);
+    }
+
+    LogEnd end() {
+        return new LogEnd(term, index, index, term, false);
+    }
+
+    DataTimes times() {
+        return new DataTimes(written, Optional.of(born));
+    }
+
+    /// Returns what reading the database file would show. The log of restored data does not have the last write.
+    DatabaseEnd database() {
+        var last = Optional.of(newest).filter(change -> change.revision > 1);
+        return new DatabaseEnd(revision, index, last.map(SimulatedChange::stored))
+                .with(members.stream().filter(Member::learner).map(Member::id).collect(Collectors.toSet()))
+                .alarmed(alarms)
+                .withClusterVersion(clusterVersion)
+                .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));
+    }
+}

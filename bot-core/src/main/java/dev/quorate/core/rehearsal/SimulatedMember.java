@@ -1,0 +1,61 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.MemberId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A member's running etcd, with what it holds only in memory. Guarded by its cluster.
+final class SimulatedMember {
+    final SimulatedHost host;
+    final SimulatedData data;
+    /// The quota in the settings that it was started with.
+    final Optional<Long> quota;
+    /// The changes that were proposed here while there was no leader.
+    final List<Change> pending = new ArrayList<>();
+    /// How far each member has followed while this one led.
+    final Map<MemberId, Long> matched = new HashMap<>();
+
+    Optional<SimulatedMember> leader = Optional.empty();
+    /// etcd answers no client until it has had a leader once.
+    boolean isReady;
+
+    private final String name;
+
+    SimulatedMember(SimulatedHost host, SimulatedData data) {
+        this.host = host;
+        this.data = data;
+        var settings = host.environment();
+        name = settings.getOrDefault("ETCD_NAME", "default");
+        quota = Optional.ofNullable(settings.get("ETCD_QUOTA_BACKEND_BYTES")).map(Long::valueOf);
+    }
+
+    boolean leads() {
+        return leader.equals(Optional.of(this));
+    }
+
+    boolean answersClients() {
+        return isReady && host.answers();
+    }
+
+    boolean isLearner() {
+        return data.find(data.member).filter(Member::learner).isPresent();
+    }
+
+    boolean knowsAsRemoved(SimulatedMember other) {
+        return data.cluster.equals(other.data.cluster) && data.removed.contains(other.data.member);
+    }
+
+    /// Puts its name and client URL into the leader's member list, once after each start.
+    void publishIn(SimulatedData leaders) {
+        if (!isReady) {
+            leaders.find(data.member)
+                    .ifPresent(own -> leaders.put(
+                            new Member(own.id(), name, own.peerUrls(), List.of(host.clientUrl()), own.learner())));
+        }
+    }
+}
