@@ -59,6 +59,7 @@
                 <include>dev/quorate/core/delivery/*.class</include>
                 <include>dev/quorate/core/port/Forwarding*.class</include>
                 <include>dev/quorate/core/layout/Hostile*.class</include>
+                <include>dev/quorate/core/rehearsal/SimulatedMachines.class</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

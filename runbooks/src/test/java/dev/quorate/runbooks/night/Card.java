@@ -14,8 +14,8 @@ record Card(List<String> remarks, Truth atApproval, Writes inEverySnapshot) {
     private static final Pattern LONE_START = Pattern.compile("Writes that never reached (\\S+) will be lost");
     private static final Pattern STALE_MAJORITY = Pattern.compile("is not in the cluster afterwards");
     private static final Pattern UNREACHED = Pattern.compile("only cut off by the network.* discards");
-    private static final Pattern UPGRADE = Pattern.compile("The way back ends with");
-    private static final Pattern NO_SPACE = Pattern.compile("NOSPACE");
+    private static final Pattern UPGRADE = Pattern.compile("The way back ends with|This plan ends an upgrade");
+    private static final Pattern NO_SPACE = Pattern.compile("raises? (the alarm )?NOSPACE");
     private static final String LIVE = " member";
 
     /// Returns those of the lost writes that the card announced.

@@ -2,12 +2,14 @@ package dev.quorate.runbooks.night;
 
 import dev.quorate.runbooks.night.Fault.Kind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// All that a seed decides, except the timing.
 ///
@@ -51,16 +53,12 @@ public record Night(
     private static final List<Operation> PASTS = List.of(Operation.REPLACE, Operation.RECOVER, Operation.RESTORE);
 
     /// A kind that is listed twice is twice as likely.
-    private static final List<Kind> KINDS = List.of(
+    static final List<Kind> KINDS = List.of(
             Kind.KILL,
             Kind.KILL,
-            Kind.KILL,
-            Kind.WIPE,
             Kind.WIPE,
             Kind.WIPE,
             Kind.POWER_OFF,
-            Kind.POWER_OFF,
-            Kind.REBOOT,
             Kind.REBOOT,
             Kind.STALE_DISK,
             Kind.LOSE_DISK,
@@ -69,6 +67,9 @@ public record Night(
             Kind.NEWER_ETCD,
             Kind.BOT_RESTART,
             Kind.BOT_DISK_FULL);
+
+    private static final List<Kind> OUTAGE =
+            List.of(Kind.KILL, Kind.POWER_OFF, Kind.PARTITION, Kind.REBOOT, Kind.WIPE, Kind.WIPE, Kind.STALE_DISK);
 
     public Night {
         faults = List.copyOf(faults);
@@ -85,21 +86,42 @@ public record Night(
         var past = Optional.of(drawTask(random, PASTS, cluster)).filter(_ -> random.nextInt(4) == 0);
         var task = drawTask(random, List.of(Operation.values()), cluster);
         var stop = Optional.of(new Stop(random.nextInt(100), pick(random, List.of("resume", "abort"))))
-                .filter(_ -> random.nextInt(5) < 2);
-        var faults = new ArrayList<TimedFault>();
-        for (var left = random.nextInt(2, 4); left > 0; left--) {
-            var moment = stop.isPresent() && random.nextBoolean()
-                    ? Moment.HALTED
-                    : pick(random, List.of(Moment.BEFORE, Moment.DURING, Moment.DURING, Moment.AFTER));
-            var hosts = task.operation() == Operation.ADD || task.operation() == Operation.MOVE
-                    ? cluster.spare()
-                    : cluster.members();
-            faults.add(new TimedFault(
-                    moment, random.nextInt(100), pick(random, KINDS).on(1 + random.nextInt(hosts))));
-        }
-        faults.sort(Comparator.comparing(TimedFault::moment).thenComparing(TimedFault::percent));
+                .filter(_ -> random.nextBoolean());
+        var faults = random.nextBoolean()
+                ? drawOutage(random, cluster, stop.isPresent())
+                : drawFaults(random, task.operation().hostsIn(cluster), stop.isPresent());
         return new Night(
                 seed, cluster, past, task, faults, stop, pick(random, List.of("retry", "abort")), random.nextBoolean());
+    }
+
+    /// Faults that have nothing to do with each other.
+    private static List<TimedFault> drawFaults(RandomGenerator random, int hosts, boolean isStopped) {
+        return Stream.generate(() -> new TimedFault(
+                        drawMoment(random, isStopped),
+                        random.nextInt(100),
+                        pick(random, KINDS).on(1 + random.nextInt(hosts))))
+                .limit(random.nextInt(2, 4))
+                .sorted(Comparator.comparing(TimedFault::moment).thenComparing(TimedFault::percent))
+                .toList();
+    }
+
+    /// Faults with one cause, such as a rack without power: they hit different members at the same moment.
+    private static List<TimedFault> drawOutage(RandomGenerator random, Cluster cluster, boolean isStopped) {
+        var moment = drawMoment(random, isStopped);
+        var percent = random.nextInt(100);
+        var hosts = new ArrayList<>(cluster.memberHosts());
+        Collections.shuffle(hosts, random);
+        return hosts.stream()
+                .limit(cluster.members() / 2 + 1)
+                .map(host ->
+                        new TimedFault(moment, percent, pick(random, OUTAGE).on(host)))
+                .toList();
+    }
+
+    private static Moment drawMoment(RandomGenerator random, boolean isStopped) {
+        return isStopped && random.nextInt(3) > 0
+                ? Moment.HALTED
+                : pick(random, List.of(Moment.BEFORE, Moment.DURING, Moment.DURING, Moment.AFTER));
     }
 
     private static Task drawTask(RandomGenerator random, List<Operation> operations, Cluster cluster) {

@@ -43,6 +43,11 @@ public enum Operation {
         };
     }
 
+    /// How many hosts take part, from 10.0.1.1 up.
+    int hostsIn(Cluster cluster) {
+        return this == ADD || this == MOVE ? cluster.spare() : cluster.members();
+    }
+
     String words(Cluster cluster, int host) {
         var member = Cluster.address(host);
         var spare = Cluster.address(cluster.spare());

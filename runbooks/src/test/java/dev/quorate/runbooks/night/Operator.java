@@ -61,11 +61,9 @@ public final class Operator {
         stop = night.stop();
         var answer = ask(words);
         stop = Optional.empty();
-        events.add("operation: " + night.task().operation());
         events.add("outcome: " + outcomeOf(answer));
-        if (outcomeOf(answer).equals("done")) {
-            events.add("done: " + night.task().operation());
-        }
+        answer.filter(line -> line.kind().equals("run"))
+                .ifPresent(_ -> events.add("approved: " + night.task().operation()));
         faults.strikeRest();
 
         faults.mendBot();
@@ -205,15 +203,15 @@ public final class Operator {
         }
     }
 
-    /// A fault strikes after an action or after its check. No bot can foresee one between its last look and its action.
+    /// `stop` is said while a step is under way. A fault strikes after a step's action, because no bot can foresee one
+    /// between its last look and that action.
     private void react(Line step, Line plan) {
-        var isVerified = step.state().equals("verified");
-        if (!isVerified && !step.state().equals("acted")) {
-            return;
+        var percent = step.step() * ALL / plan.steps();
+        if (step.state().equals("acted") || step.state().equals("verified")) {
+            faults.strike(Moment.DURING, percent);
         }
-        var percent = (2 * step.step() - (isVerified ? 0 : 1)) * ALL / (2 * plan.steps());
-        faults.strike(Moment.DURING, percent);
-        if (stop.filter(order -> order.percent() <= percent).isPresent()) {
+        if (step.state().equals("started")
+                && stop.filter(order -> order.percent() < percent).isPresent()) {
             stop = Optional.empty();
             events.add("order: stop");
             room.interrupt("alice", "stop " + plan.plan());

@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 ///
 /// Java has no public way to give a virtual thread a scheduler, so its builder is opened. The build passes
 /// `--add-opens java.base/java.lang=ALL-UNNAMED` for this package.
-final class SeededScheduler implements Executor {
+public final class SeededScheduler implements Executor {
     private final Queue<Runnable> arriving = new ConcurrentLinkedQueue<>();
     private final List<Runnable> ready = new ArrayList<>();
     private boolean dead;
@@ -23,7 +23,7 @@ final class SeededScheduler implements Executor {
         arriving.add(turn);
     }
 
-    void begin(String name, Runnable work) {
+    public void begin(String name, Runnable work) {
         var _ = builder().name(name).start(work);
     }
 
@@ -39,7 +39,7 @@ final class SeededScheduler implements Executor {
     }
 
     /// Runs one thread until it waits. Returns false if all threads are waiting.
-    boolean take(Random random) {
+    public boolean take(Random random) {
         for (var turn = arriving.poll(); turn != null; turn = arriving.poll()) {
             ready.add(turn);
         }

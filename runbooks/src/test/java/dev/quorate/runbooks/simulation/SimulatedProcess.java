@@ -4,7 +4,6 @@ import dev.quorate.core.engine.Engine;
 import dev.quorate.core.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -101,17 +100,6 @@ final class SimulatedProcess implements Clock {
 
     @Override
     public void pause(Duration wait) throws InterruptedException {
-        var over = new AtomicBoolean();
-        var sleeper = Thread.currentThread();
-        world.time.in(wait, () -> {
-            over.set(true);
-            LockSupport.unpark(sleeper);
-        });
-        while (!over.get()) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
-            LockSupport.park();
-        }
+        world.time.pause(wait);
     }
 }

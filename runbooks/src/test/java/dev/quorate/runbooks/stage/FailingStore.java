@@ -30,8 +30,8 @@ public final class FailingStore implements Journal, Outbox, Inbox {
     }
 
     private final Store store;
-    private final int fatal;
     private final Manner manner;
+    private int fatal;
     private int writes;
     private boolean repaired;
     private boolean eventFailed;
@@ -45,6 +45,12 @@ public final class FailingStore implements Journal, Outbox, Inbox {
 
     public Store store() {
         return new Store(this, this, this);
+    }
+
+    /// Breaks the disk now, in the same manner.
+    public synchronized void breakDown() {
+        fatal = writes;
+        repaired = false;
     }
 
     /// Repairs the disk.

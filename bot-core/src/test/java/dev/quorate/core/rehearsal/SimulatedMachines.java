@@ -1,0 +1,148 @@
+package dev.quorate.core.rehearsal;
+
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// The machines of a simulated cluster, for a test that plays faults on disks and networks and must know what is
+/// really there. Writes are known by their numbers. Not for use by several threads at once.
+public final class SimulatedMachines {
+    private static final String QUOTA = "/etc/systemd/system/etcd2.service.d/30-quota.conf";
+
+    private final SimulatedCluster cluster;
+    private final SimulatedWorld world;
+    private final Clock clock;
+    private final Map<SimulatedHost, SimulatedData> oldDisks = new HashMap<>();
+
+    public SimulatedMachines(SimulatedCluster cluster, Clock clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+        world = cluster.world;
+    }
+
+    /// Founds the cluster anew, with settings that list all members. A member without data can then start under its
+    /// first id.
+    public void useStaticList() {
+        var members = world.hosts.subList(0, world.endpoints().size());
+        var list = members.stream()
+                .map(host -> host.machineId + "=" + host.peerUrl())
+                .collect(Collectors.joining(","));
+        for (var host : members) {
+            host.files.computeIfPresent(
+                    SimulatedHost.CLOUDINIT,
+                    (_, text) -> text.replaceFirst(".*ETCD_DISCOVERY.*\n", "")
+                            + SimulatedHost.setting("ETCD_INITIAL_CLUSTER", list)
+                            + SimulatedHost.setting("ETCD_INITIAL_CLUSTER_STATE", "new"));
+            host.reload();
+            Fault.WIPE.inject(host);
+        }
+        world.settle();
+    }
+
+    /// See `SimulatedRaft.isAtWorst`.
+    public void assumeWorst() {
+        world.raft.isAtWorst = true;
+    }
+
+    public void cutOff(int number) {
+        world.host(number).isCutOff = true;
+        world.settle();
+    }
+
+    public void reconnect(int number) {
+        world.host(number).isCutOff = false;
+        world.settle();
+    }
+
+    public boolean hasPower(int number) {
+        return world.host(number).reachable;
+    }
+
+    public boolean isCutOff(int number) {
+        return world.host(number).isCutOff;
+    }
+
+    public boolean hasData(int number) {
+        return world.host(number).visibleData().isPresent();
+    }
+
+    public void copyDisks() {
+        world.hosts.forEach(host -> host.data.ifPresent(data -> oldDisks.put(host, data.copy(clock.now()))));
+    }
+
+    public boolean hasOldDisk(int number) {
+        return oldDisks.containsKey(world.host(number));
+    }
+
+    /// Stops etcd, and puts the data of `copyDisks` in place of its own.
+    public void putOldDiskBack(int number) {
+        cluster.kill(number);
+        var host = world.host(number);
+        host.data = Optional.ofNullable(oldDisks.get(host)).map(old -> old.copy(clock.now()));
+    }
+
+    /// Stops etcd, and empties its data directory, with all that was set aside in it.
+    public void emptyDisk(int number) {
+        cluster.kill(number);
+        var host = world.host(number);
+        host.data = Optional.empty();
+        host.aside.clear();
+        host.entries.clear();
+    }
+
+    /// Changes the settings for the next start.
+    public void setQuota(int number, long bytes) {
+        cluster.leave(number, QUOTA, "[Service]\n" + SimulatedHost.setting("ETCD_QUOTA_BACKEND_BYTES", bytes));
+    }
+
+    /// A client writes a key to each cluster that has a leader. Returns the writes that were acknowledged.
+    public List<Integer> write() {
+        cluster.databases().raiseIfFull();
+        return world.raft.leaders().stream()
+                .filter(leader -> leader.data.alarms.isEmpty())
+                .map(leader -> {
+                    var number = world.raft.nextNumber();
+                    world.raft.commit(leader, data -> data.append(number, clock.now()));
+                    return number;
+                })
+                .toList();
+    }
+
+    public void compact() {
+        world.raft.leaders().forEach(leader -> world.raft.commit(leader, data -> data.compacted = data.revision));
+    }
+
+    /// The changes in each directory, by host and name: `10.0.1.2 member`.
+    public Map<String, int[]> disks() {
+        var disks = new TreeMap<String, int[]>();
+        for (var host : world.hosts) {
+            host.data.ifPresent(data -> disks.put(host.address + " member", changesIn(data)));
+            host.aside.forEach((suffix, data) -> disks.put(host.address + " member." + suffix, changesIn(data)));
+        }
+        return disks;
+    }
+
+    /// The changes of each cluster that has a leader.
+    public List<int[]> served() {
+        return world.raft.leaders().stream()
+                .map(leader -> changesIn(leader.data))
+                .toList();
+    }
+
+    public Optional<Version> clusterVersion() {
+        return world.leader().flatMap(leader -> leader.data.clusterVersion);
+    }
+
+    public boolean hasAlarm() {
+        return world.leader().filter(leader -> !leader.data.alarms.isEmpty()).isPresent();
+    }
+
+    private static int[] changesIn(SimulatedData data) {
+        return data.newest.history().mapToInt(SimulatedChange::number).toArray();
+    }
+}

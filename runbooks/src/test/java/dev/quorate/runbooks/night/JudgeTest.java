@@ -1,0 +1,108 @@
+package dev.quorate.runbooks.night;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Ten writes were acknowledged. Five of them are older than the night.
+class JudgeTest {
+    private static final Writes ALL = upTo(10);
+    private static final Writes OLD = upTo(5);
+    private static final Writes NONE = Writes.NONE;
+    private static final String RECOVERY = "Writes that never reached 10.0.1.1 will be lost.";
+    private static final String RESTORE = "All writes since the snapshot will be lost.";
+
+    private final Judge judge = new Judge(new Truth(OLD, disks(OLD, OLD), Optional.of(OLD), Optional.of("3.5"), false));
+
+    @Test
+    void a_start_that_elects_a_stale_member_fails_although_a_fault_made_it_possible() {
+        loseDisk(withoutQuorum(OLD, ALL));
+        run(serving(OLD, OLD, ALL));
+        assertThat(judge.violations()).containsExactly("the bot made the cluster serve without the writes 6-10");
+    }
+
+    @Test
+    void a_loss_by_faults_alone_is_not_blamed_on_a_later_run() {
+        loseDisk(serving(NONE, NONE, ALL));
+        run(serving(NONE, NONE, ALL));
+        assertThat(judge.violations()).isEmpty();
+        assertThat(judge.excuses()).containsExactly("faults alone elected a leader that lacks writes");
+    }
+
+    @Test
+    void a_run_must_not_overwrite_the_last_copy_of_what_faults_have_overruled() {
+        loseDisk(serving(NONE, NONE, ALL));
+        run(serving(NONE, NONE, NONE));
+        assertThat(judge.violations()).containsExactly("the bot destroyed the last copy of the writes 1-10");
+    }
+
+    @Test
+    void a_fault_that_harms_no_disk_excuses_no_loss() {
+        judge.noteFault(Fault.Kind.REBOOT.on(1));
+        judge.judgeFaults(serving(OLD, OLD, ALL));
+        assertThat(judge.violations()).containsExactly("writes 6-10 are lost, although no disk has failed");
+    }
+
+    @Test
+    void a_recovery_may_give_up_a_host_that_its_card_names() {
+        loseDisk(withoutQuorum(OLD, ALL));
+        run(
+                serving(OLD, OLD, ALL),
+                RECOVERY,
+                "If 10.0.1.2 is only cut off by the network, this plan throws it out, and discards writes.");
+        assertThat(judge.violations()).isEmpty();
+    }
+
+    @Test
+    void the_usual_warning_of_a_recovery_does_not_cover_a_member_with_more_data() {
+        loseDisk(withoutQuorum(OLD, ALL));
+        run(serving(OLD, OLD, ALL), RECOVERY);
+        assertThat(judge.violations()).containsExactly("the bot made the cluster serve without the writes 6-10");
+    }
+
+    @Test
+    void a_restore_may_lose_only_what_is_newer_than_a_snapshot() {
+        loseDisk(withoutQuorum(OLD, ALL));
+        run(serving(upTo(3), upTo(3), ALL), RESTORE);
+        assertThat(judge.violations()).containsExactly("the bot made the cluster serve without the writes 4-5");
+    }
+
+    @Test
+    void a_final_upgrade_and_an_alarm_need_a_word_on_the_card() {
+        run(new Truth(ALL, disks(ALL, ALL), Optional.of(ALL), Optional.of("3.6"), true));
+        assertThat(judge.violations())
+                .containsExactly(
+                        "the bot made an upgrade final, and its card did not say so",
+                        "the bot raised NOSPACE, and its card did not say so");
+    }
+
+    private void loseDisk(Truth after) {
+        judge.noteFault(Fault.Kind.WIPE.on(3));
+        judge.judgeFaults(after);
+    }
+
+    private void run(Truth after, String... remarks) {
+        var plan = new Line("plan", "0123abcd", 0, "waiting", "", 1, List.of(remarks), List.of());
+        judge.judgeRun(judge.read(plan), after);
+    }
+
+    private static Truth serving(Writes served, Writes first, Writes second) {
+        return new Truth(ALL, disks(first, second), Optional.of(served), Optional.of("3.5"), false);
+    }
+
+    private static Truth withoutQuorum(Writes first, Writes second) {
+        return new Truth(ALL, disks(first, second), Optional.empty(), Optional.empty(), false);
+    }
+
+    private static Map<String, Writes> disks(Writes first, Writes second) {
+        return Map.of("10.0.1.1 member", first, "10.0.1.2 member", second);
+    }
+
+    private static Writes upTo(int last) {
+        return Writes.of(IntStream.rangeClosed(1, last));
+    }
+}

@@ -1,0 +1,152 @@
+package dev.quorate.runbooks.night;
+
+import dev.quorate.core.approval.Person;
+import dev.quorate.core.approval.Policy;
+import dev.quorate.core.engine.Engine;
+import dev.quorate.core.engine.Parts;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.observe.Watched;
+import dev.quorate.core.port.ChatPort;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Incoming;
+import dev.quorate.core.port.Journal;
+import dev.quorate.core.port.People.Account;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.rehearsal.Roster;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.run.Place;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.simulation.SeededScheduler;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// One process of the bot, with a console. Its threads run only when they are given a turn, so dropping it is a kill.
+final class MemoryBot implements ChatPort.Live {
+    private static final String ROOM = "console:ops";
+    private static final int BRIEF = 8;
+    private static final Roster PEOPLE = new Roster(Stream.of("alice", "bob", "carol")
+            .collect(Collectors.toMap(MemoryBot::account, name -> new Person(name, Set.of("etcd-oncall")))));
+
+    private final SeededScheduler scheduler = new SeededScheduler();
+    private final Engine engine;
+    private final Consumer<Line> room;
+    private final Set<String> shownCards = new HashSet<>();
+
+    MemoryBot(SimulatedCluster cluster, Store store, Clock clock, Consumer<Line> room) {
+        this.room = room;
+        var watched = new Watched(cluster.inventory(List.of(ROOM)), cluster, cluster);
+        engine = new Engine(new Parts(List.of(watched), Runbooks.all(), Policy.standard(), PEOPLE, store, clock));
+    }
+
+    private static Account account(String name) {
+        return new Account("unix", name);
+    }
+
+    void start() {
+        engine.connect(List.of(this));
+        run(engine::recover);
+    }
+
+    void tick() {
+        run(engine::tick);
+    }
+
+    void handle(String person, String words) {
+        run(() -> engine.handle(new Incoming(account(person), new Place(ROOM, "night"), words)));
+    }
+
+    private void run(Runnable work) {
+        scheduler.begin("work", () -> {
+            try {
+                work.run();
+            } catch (Journal.JournalException e) {
+                post("error", "", "", "the store failed: " + e.getMessage(), List.of());
+            }
+        });
+    }
+
+    /// Returns false if all threads wait.
+    boolean takeTurn(Random random) {
+        return scheduler.take(random);
+    }
+
+    @Override
+    public String chat() {
+        return "console";
+    }
+
+    @Override
+    public boolean knows(String accounts) {
+        return true;
+    }
+
+    /// Ends the thread's turn, so that the operator can react to the line before the run goes on.
+    @Override
+    @SuppressWarnings("ThreadPriorityCheck")
+    public void tell(Place place, Notice notice) {
+        post(notice);
+        Thread.yield();
+    }
+
+    /// Leaves out the kinds that the operator does not read.
+    private void post(Notice notice) {
+        switch (notice) {
+            case Notice.CardShown(var card) -> {
+                var plan = card.request().plan();
+                if (card.state() == RunState.WAITING
+                        && shownCards.add(card.run().value())) {
+                    var id = plan.digest().brief();
+                    room.accept(new Line(
+                            "plan", id, 0, "waiting", plan.title(), plan.steps().size(), plan.remarks(), List.of()));
+                }
+            }
+            case Notice.StepChanged(_, var plan, var mark, var state, var text) ->
+                room.accept(new Line("step", brief(plan), mark.step(), state.word(), text, 0, List.of(), List.of()));
+            case Notice.RunChanged(_, var plan, var state, var text) ->
+                post("run", plan, state.word(), text, List.of());
+            case Notice.VoteCast vote ->
+                post("vote", vote.plan(), vote.counted() ? "counted" : "not-counted", vote.text(), List.of());
+            case Notice.Refused refused -> post("refusal", "", "", refused.text(), refused.findings());
+            case Notice.Reported(_, var report, _) -> post(report);
+            case Notice.HealthSeen(_, var isHealthy, var text) ->
+                post("health", "", word(isHealthy), text, List.of());
+            case Notice.Broken(_, var text) -> post("error", "", "", text, List.of());
+            case Notice.Abridged(var whole, _) -> post(whole);
+            case Notice.Timed(var answer, _) -> post(answer);
+            case Notice.Answered _, Notice.Offered _, Notice.AlreadyAsked _ ->
+                post("answer", "", "", notice.text(), List.of());
+            case Notice.PlanPreviewed _, Notice.HostLines _, Notice.HostSpill _, Notice.Incident _ -> {}
+        }
+    }
+
+    private void post(Report report) {
+        var state = Optional.of(report.verdict())
+                .filter(verdict -> verdict != Report.Verdict.NONE)
+                .map(verdict -> word(verdict == Report.Verdict.HEALTHY));
+        post(state.isPresent() ? "health" : "answer", "", state.orElse(""), report.text(), report.findings());
+    }
+
+    private void post(String kind, String plan, String state, String text, List<Finding> findings) {
+        var cures = findings.stream()
+                .flatMap(finding -> finding.commands().stream())
+                .toList();
+        room.accept(new Line(kind, brief(plan), 0, state, text, 0, List.of(), cures));
+    }
+
+    private static String word(boolean isHealthy) {
+        return isHealthy ? "healthy" : "unhealthy";
+    }
+
+    private static String brief(String plan) {
+        return plan.substring(0, Math.min(BRIEF, plan.length()));
+    }
+}

@@ -1,0 +1,230 @@
+package dev.quorate.runbooks.night;
+
+import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.Spool;
+import dev.quorate.core.port.Store;
+import dev.quorate.core.rehearsal.MemoryJournal;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.core.rehearsal.SimulatedMachines;
+import dev.quorate.runbooks.simulation.Time;
+import dev.quorate.runbooks.stage.FailingStore;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+
+/// The simulated cluster and a whole bot, in simulated time and on the caller's thread. The seed decides the order of
+/// the bot's threads, so a night repeats exactly.
+final class MemoryStage implements Stage {
+    private static final String NAME = "prod-eu";
+    private static final long MIB = 1 << 20;
+    private static final long DATABASE = 20 * MIB;
+    private static final long FREE_PAGES = 200 * MIB;
+    /// The default of etcd.
+    private static final long QUOTA = 2048 * MIB;
+
+    private static final Duration WRITES = Duration.ofSeconds(4);
+    private static final Duration COMPACTIONS = Duration.ofSeconds(60);
+    private static final Duration TICKS = Duration.ofSeconds(10);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(60);
+    /// How long a fault takes to have its effect.
+    private static final Duration EFFECT = Duration.ofSeconds(4);
+
+    private final Cluster shape;
+    private final Random random;
+    private final Time time = new Time();
+    private final Clock clock = time.clock(this::stretch);
+    private final SimulatedCluster cluster;
+    private final SimulatedMachines machines;
+    private final Store memory = new MemoryJournal().store();
+    private final FailingStore disk = new FailingStore(memory, Integer.MAX_VALUE, FailingStore.Manner.LOST_FOR_GOOD);
+    private final Queue<Line> room = new ArrayDeque<>();
+    private final BitSet acknowledged = new BitSet();
+    private MemoryBot bot;
+    private Duration lastNews = Duration.ZERO;
+
+    MemoryStage(Night night) {
+        shape = night.cluster();
+        random = new Random(night.seed() * 0x9E3779B97F4A7C15L);
+        cluster = new SimulatedCluster(
+                new ClusterName(NAME),
+                new SimulatedCluster.Size(shape.members(), 0, 1),
+                Version.parse(shape.version()).orElseThrow(),
+                clock);
+        machines = new SimulatedMachines(cluster, clock);
+        if (!shape.usesDiscovery()) {
+            machines.useStaticList();
+        }
+        if (random.nextBoolean()) {
+            machines.assumeWorst();
+        }
+        cluster.databases().fill(DATABASE, 0, FREE_PAGES, QUOTA);
+        bot = startBot();
+        repeat(WRITES, this::write);
+        repeat(COMPACTIONS, machines::compact);
+        repeat(TICKS, () -> bot.tick());
+    }
+
+    private MemoryBot startBot() {
+        var store = new Store(disk, disk, disk, Disk.ENDLESS, Spool.NONE, memory.sightings());
+        var started = new MemoryBot(cluster, store, clock, room::add);
+        started.start();
+        return started;
+    }
+
+    /// Nothing changes while a step waits in vain, so its pauses grow. Otherwise polling would be most of a night's
+    /// cost.
+    private Duration stretch(Duration pause) {
+        var idle = time.elapsed().minus(lastNews);
+        return Collections.max(List.of(pause, Collections.min(List.of(idle.multipliedBy(3), LONGEST_PAUSE))));
+    }
+
+    private void repeat(Duration period, Runnable work) {
+        time.in(period, () -> {
+            work.run();
+            repeat(period, work);
+        });
+    }
+
+    private void write() {
+        machines.write().forEach(acknowledged::set);
+    }
+
+    @Override
+    public String clusterName() {
+        return NAME;
+    }
+
+    @Override
+    public void say(String person, String words) {
+        bot.handle(person, words);
+    }
+
+    /// A simulated step takes no time, so the client also writes at each line.
+    @Override
+    public Optional<Line> hear(Duration patience) {
+        var deadline = time.elapsed().plus(patience);
+        while (room.isEmpty()) {
+            if (!bot.takeTurn(random) && !time.goOn(deadline)) {
+                return Optional.empty();
+            }
+        }
+        write();
+        var line = room.remove();
+        lastNews = line.state().equals("waiting") ? lastNews : time.elapsed();
+        return Optional.of(line);
+    }
+
+    @Override
+    public void copyDisks() {
+        machines.copyDisks();
+    }
+
+    @Override
+    public boolean inject(Fault fault) {
+        if (!canHappen(fault)) {
+            return false;
+        }
+        strike(fault.kind(), fault.host());
+        awaitEffect();
+        return true;
+    }
+
+    private boolean canHappen(Fault fault) {
+        var host = fault.host();
+        return switch (fault.kind()) {
+            case BOT_RESTART, BOT_DISK_FULL -> !disk.isBroken();
+            case STALE_DISK -> isUp(host) && machines.hasData(host) && machines.hasOldDisk(host);
+            case WIPE, LOSE_DISK, WRONG_OWNER, UNMOUNT_DISK -> isUp(host) && machines.hasData(host);
+            case KILL, POWER_OFF, REBOOT, PARTITION, LOW_QUOTA, NEWER_ETCD, NO_SPACE -> isUp(host);
+        };
+    }
+
+    private boolean isUp(int host) {
+        return !machines.isCutOff(host);
+    }
+
+    private void strike(Fault.Kind kind, int host) {
+        switch (kind) {
+            case KILL -> cluster.kill(host);
+            case POWER_OFF -> {
+                cluster.powerOff(host);
+                machines.cutOff(host);
+            }
+            case REBOOT -> {
+                cluster.powerOff(host);
+                cluster.powerOn(host);
+            }
+            case WIPE -> {
+                machines.emptyDisk(host);
+                cluster.revive(host);
+            }
+            case LOSE_DISK -> machines.emptyDisk(host);
+            case STALE_DISK -> {
+                machines.putOldDiskBack(host);
+                cluster.revive(host);
+            }
+            case PARTITION -> machines.cutOff(host);
+            case WRONG_OWNER -> cluster.giveToRoot(host);
+            case UNMOUNT_DISK -> cluster.unmount(host);
+            case LOW_QUOTA -> machines.setQuota(host, DATABASE / 2);
+            case NEWER_ETCD ->
+                cluster.install(host, Version.parse(shape.newerVersion()).orElseThrow());
+            case NO_SPACE -> cluster.databases().fill(DATABASE, QUOTA, 0, QUOTA);
+            case BOT_RESTART -> bot = startBot();
+            case BOT_DISK_FULL -> disk.breakDown();
+        }
+    }
+
+    @Override
+    public void mend(Fault fault) {
+        if (fault.kind().hitsBot()) {
+            disk.repair();
+        } else {
+            machines.reconnect(fault.host());
+            if (!machines.hasPower(fault.host())) {
+                cluster.powerOn(fault.host());
+            }
+        }
+        awaitEffect();
+    }
+
+    /// The bot gets no turn meanwhile, so that whatever follows from a fault is not mixed with its acts.
+    private void awaitEffect() {
+        var deadline = time.elapsed().plus(EFFECT);
+        var isDue = true;
+        while (isDue) {
+            isDue = time.goOn(deadline);
+        }
+    }
+
+    @Override
+    public Truth inspect() {
+        var disks = new HashMap<String, Writes>();
+        machines.disks().forEach((name, changes) -> disks.put(name, Writes.of(Arrays.stream(changes))));
+        return new Truth(
+                Writes.of(acknowledged.stream()),
+                disks,
+                machines.served().stream()
+                        .map(changes -> Writes.of(Arrays.stream(changes)))
+                        .reduce(Writes::within),
+                machines.clusterVersion().map(VersionStep::line),
+                machines.hasAlarm());
+    }
+
+    /// The bot's threads get no more turns, and are garbage.
+    @Override
+    public void close() {
+        room.clear();
+    }
+}
