@@ -77,7 +77,7 @@ final class SimulatedRaft {
         former.forEach(leader -> lead(leader, leader.data.term));
         connected().stream()
                 .filter(one -> one.leader.isEmpty())
-                .sorted(isAtWorst ? Comparator.comparing(one -> one.data.revision) : BY_ID)
+                .sorted(isAtWorst ? Comparator.comparingLong(one -> one.data.revision) : BY_ID)
                 .forEach(this::campaign);
         for (var process : connected()) {
             if (process.leader.isPresent() && !process.pending.isEmpty()) {
