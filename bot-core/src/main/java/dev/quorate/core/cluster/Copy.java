@@ -170,7 +170,7 @@ public record Copy(
         // The log of an empty member grows too, and holds nothing that could be lost.
         var hasIndexes = source != Source.REVISION && other.source != Source.REVISION;
         return hasIndexes
-                && !(other.isEmpty() && hasHigherRevisionThan(other))
+                && !(other.extent.atMost() == 1 && extent.revision() > 1)
                 && other.committed() > extent.index();
     }
 
