@@ -101,7 +101,7 @@ public record Night(
                         random.nextInt(100),
                         pick(random, KINDS).on(1 + random.nextInt(hosts))))
                 .limit(random.nextInt(2, 4))
-                .sorted(Comparator.comparing(TimedFault::moment).thenComparing(TimedFault::percent))
+                .sorted(Comparator.comparing(TimedFault::moment).thenComparingInt(TimedFault::percent))
                 .toList();
     }
 
