@@ -27,7 +27,7 @@ break_all() { # FAULT
 
 break_host() { # HOST FAULT
   has_power "$1" || fail "$(name_of "$1") has no power; deploy/lab heal $(name_of "$1") boots it"
-  [[ $2 == freeze || $2 == reboot || $2 == partition ]] || ! is_frozen "node$1" \
+  [[ $2 == freeze || $2 == reboot || $2 == power-off || $2 == partition ]] || ! is_frozen "node$1" \
     || fail "$(name_of "$1") is frozen and can do nothing; deploy/lab heal $(name_of "$1") thaws it"
   case $2 in
     kill | wipe | stop-etcd) ! is_idle_spare "$1" || fail "$(name_of "$1") is spare: no etcd runs there that could be broken" ;;
@@ -48,10 +48,9 @@ kill_etcd() {
 }
 
 break_by_wipe() {
-  kill_etcd "$1"
-  in_host "$1" find "$etcd_data" ${etcd_log:+"$etcd_log"} -mindepth 1 -delete
+  empty_disk "$1"
   # In most flavors, Restart= would do this by itself.
-  in_host "$1" systemctl start --no-block "$etcd_unit"
+  start_unless_masked "$1"
   if is_proxy "$1"; then
     say "killed etcd on $(name_of "$1") and deleted its data; to discovery it is a new host, and becomes a proxy again"
   elif is_static; then
@@ -102,6 +101,11 @@ break_by_partition() {
 break_by_freeze() {
   freeze_cgroup "node$1"
   say "froze $(name_of "$1")"
+}
+
+break_by_power_off() {
+  power_off "$1"
+  say "cut the power of $(name_of "$1")"
 }
 
 break_by_reboot() {

@@ -214,6 +214,7 @@ remove_lab() {
   withdraw_names
   remove_bridge
   remove_cgroups
+  unmount_below "$state/bot"
   rm -rf --one-file-system "$state"
 }
 

@@ -8,7 +8,7 @@ load_seconds=3600
 
 load_log() { echo "$state/acknowledged"; }
 
-lab_load() { # start | stop | run | burst COUNT [HOST] | check
+lab_load() { # start | stop | run | burst COUNT [HOST] | check | served
   need_lab
   case $1 in
     start) need_arguments 'load start' 0 0 $(($# - 1)); start_load ;;
@@ -16,7 +16,8 @@ lab_load() { # start | stop | run | burst COUNT [HOST] | check
     run) need_arguments 'load run' 0 0 $(($# - 1)); through "$(writable_hosts)" keep_writing ;;
     burst) need_arguments 'load burst' 1 2 $(($# - 1)); write_burst "${@:2}" ;;
     check) need_arguments 'load check' 0 0 $(($# - 1)); check_load ;;
-    *) refuse "deploy/lab load does not know '$1'; it knows start, stop, run, burst and check" ;;
+    served) need_arguments 'load served' 0 0 $(($# - 1)); list_served ;;
+    *) refuse "deploy/lab load does not know '$1'; it knows start, stop, run, burst, check and served" ;;
   esac
 }
 

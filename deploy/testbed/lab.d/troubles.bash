@@ -84,7 +84,14 @@ end_trouble() { # HOST FAULT
       ! etcd_is_stopped_by_signal "$1" || signal_etcd "$1" CONT
       say "$(name_of "$1"): etcd stalls no more"
       ;;
+    partition) reconnect "$1" && say "$(name_of "$1"): reconnected" ;;
+    power-off)
+      ! has_power "$1" || return 0
+      power_on "$1"
+      is_cut_off "$1" || await 30 takes_logins "$1" || fail "sshd on $(name_of "$1") takes no login after 30 s"
+      say "$(name_of "$1"): switched on"
+      ;;
     alarm-nospace | alarm-corrupt) disarm "$1" || fail "etcd on $(name_of "$1") disarms no alarm; that needs a quorum, see deploy/lab status" ;;
-    *) refuse "deploy/lab heal HOST FAULT takes slow, hide, close-peer-port, alarm-nospace or alarm-corrupt, not '$2'. Leave it out to undo all faults." ;;
+    *) refuse "deploy/lab heal HOST FAULT takes slow, hide, close-peer-port, alarm-nospace, alarm-corrupt, partition or power-off, not '$2'. Leave it out to undo all faults." ;;
   esac
 }

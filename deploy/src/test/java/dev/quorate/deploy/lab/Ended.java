@@ -15,6 +15,13 @@ record Ended(String call, int code, List<String> out, List<String> err) {
         err = List.copyOf(err);
     }
 
+    Ended requireSuccess() {
+        if (code != 0) {
+            throw new AssertionError(toString());
+        }
+        return this;
+    }
+
     /// The lines of `--json`.
     List<JsonNode> json() {
         return out.stream().map(Ended::parsed).toList();

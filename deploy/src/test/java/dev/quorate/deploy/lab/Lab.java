@@ -1,7 +1,5 @@
 package dev.quorate.deploy.lab;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +21,7 @@ final class Lab {
             Path.of(Objects.requireNonNullElse(System.getenv("QUORATE_LAB_STATE"), "/var/lib/quorate-lab"));
 
     private static final Duration LONG = Duration.ofMinutes(2);
+    private static final Duration BUILDING = Duration.ofMinutes(30);
 
     private Lab() {}
 
@@ -31,39 +30,39 @@ final class Lab {
         var at = Path.of("").toAbsolutePath();
         while (!Files.isExecutable(at.resolve("deploy/lab"))) {
             at = at.getParent();
-            assertThat(at)
-                    .as("a checkout around %s", Path.of("").toAbsolutePath())
-                    .isNotNull();
+            if (at == null) {
+                throw new AssertionError("no checkout around " + Path.of("").toAbsolutePath());
+            }
         }
         return at;
     }
 
     /// Starts three new hosts with a new cluster. That is cheaper and safer than repairing the last test's damage.
     static void renew() throws InterruptedException {
-        lab("down");
-        lab("up", String.valueOf(HOSTS), "--discovery");
+        run("down");
+        run("up", String.valueOf(HOSTS), "--discovery");
         Await.holds("three healthy voters", LONG, Etcd::isHealthy);
     }
 
     /// New hosts, with these choices of `deploy/lab up`. They meet by discovery unless one is `--static`.
     static void boot(int hosts, List<String> choices) throws InterruptedException {
-        lab("down");
+        run("down");
         var words = new ArrayList<>(List.of("up", String.valueOf(hosts), "--discovery"));
         words.addAll(choices);
-        lab(words.toArray(String[]::new));
+        run(words.toArray(String[]::new));
     }
 
     static void shut() throws InterruptedException {
-        lab("down");
+        run("down");
     }
 
     static void hurt(int host, String fault) throws InterruptedException {
-        lab("break", String.valueOf(host), fault);
+        run("break", String.valueOf(host), fault);
     }
 
     /// Breaks all hosts at the same moment, as when a site loses power.
     static void hurtAll(String fault) throws InterruptedException {
-        lab("break", "all", fault);
+        run("break", "all", fault);
     }
 
     /// SIGKILL for the etcd of host 2, which stays down; returns when the two others have a leader among them.
@@ -78,20 +77,20 @@ final class Lab {
     }
 
     static void heal() throws InterruptedException {
-        lab("heal");
+        run("heal");
     }
 
     static void put(String key, String value) throws InterruptedException {
-        lab("put", key, value);
+        run("put", key, value);
     }
 
     static String get(String key) throws InterruptedException {
-        return lab("get", key).text();
+        return run("get", key).text();
     }
 
     /// Runs a shell line on a host, as user core.
     static Ended on(int host, String line) throws InterruptedException {
-        return lab("ssh", String.valueOf(host), line);
+        return run("ssh", String.valueOf(host), line);
     }
 
     /// Returns what etcd on a host has logged since the lab came up.
@@ -119,13 +118,22 @@ final class Lab {
         return seen;
     }
 
-    private static Ended lab(String... words) throws InterruptedException {
+    /// Builds this release of etcd unless it is cached.
+    static void fetch(String version) throws InterruptedException {
+        run(BUILDING, "fetch", "--etcd", version);
+    }
+
+    /// Runs a command of `deploy/lab`, which must succeed.
+    static Ended run(String... words) throws InterruptedException {
+        return run(LONG, words);
+    }
+
+    private static Ended run(Duration within, String... words) throws InterruptedException {
         var call = new ArrayList<>(List.of(checkout().resolve("deploy/lab").toString()));
         call.addAll(Arrays.asList(words));
         try (var program = Program.start(Map.of(), call)) {
-            var ended = program.end(LONG);
-            assertThat(ended.code()).as("%s", ended).isZero();
-            return ended;
+            var ended = program.end(within);
+            return ended.requireSuccess();
         }
     }
 }

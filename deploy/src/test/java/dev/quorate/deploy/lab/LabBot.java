@@ -1,7 +1,5 @@
 package dev.quorate.deploy.lab;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +50,9 @@ final class LabBot implements AutoCloseable {
               console: {socket: chat.sock, allow-as: true}
             """.formatted(Lab.STATE);
         for (var edit : edits.entrySet()) {
-            assertThat(text).contains(edit.getKey());
+            if (!text.contains(edit.getKey())) {
+                throw new AssertionError("the configuration has no " + edit.getKey());
+            }
             text = text.replace(edit.getKey(), edit.getValue());
         }
         try {
@@ -89,6 +89,13 @@ final class LabBot implements AutoCloseable {
         serving.close();
     }
 
+    /// Sends a signal such as `STOP`, unless the bot has ended.
+    void signal(String name) throws InterruptedException {
+        if (serving.isRunning()) {
+            var _ = Program.run(Map.of(), READY, "sh", "-c", "kill -s " + name + " " + serving.pid());
+        }
+    }
+
     /// Sends SIGTERM and returns the bot's output up to its exit.
     Ended terminate(Duration within) throws InterruptedException {
         serving.terminate();
@@ -114,7 +121,9 @@ final class LabBot implements AutoCloseable {
     private Program serve() throws InterruptedException {
         var program = quorate("serve", "--config", config());
         Await.holds("a bot that is ready", READY, () -> {
-            assertThat(program.isRunning()).as("%s", program.complaints()).isTrue();
+            if (!program.isRunning()) {
+                throw new AssertionError("the bot has ended: " + program.complaints());
+            }
             return program.complaints().stream().anyMatch(line -> line.contains(" ready, "));
         });
         return program;
@@ -139,9 +148,11 @@ final class LabBot implements AutoCloseable {
     }
 
     String asked(String ask) throws InterruptedException {
-        var ended = says("alice", ask, "--no-wait");
-        assertThat(ended.code()).as("%s", ended).isZero();
-        return ended.only("plan").path("plan").asText();
+        return says("alice", ask, "--no-wait")
+                .requireSuccess()
+                .only("plan")
+                .path("plan")
+                .asText();
     }
 
     /// Detects a stack trace line, which a user must never have to read.

@@ -19,7 +19,7 @@ public final class Writes {
         return new Writes(numbers.collect(BitSet::new, BitSet::set, BitSet::or));
     }
 
-    Writes plus(Writes other) {
+    public Writes plus(Writes other) {
         return combine(other, BitSet::or);
     }
 
@@ -27,7 +27,7 @@ public final class Writes {
         return combine(other, BitSet::andNot);
     }
 
-    Writes within(Writes other) {
+    public Writes within(Writes other) {
         return combine(other, BitSet::and);
     }
 

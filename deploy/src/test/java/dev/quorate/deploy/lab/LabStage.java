@@ -1,0 +1,221 @@
+package dev.quorate.deploy.lab;
+
+import dev.quorate.runbooks.night.Cluster;
+import dev.quorate.runbooks.night.Fault;
+import dev.quorate.runbooks.night.Line;
+import dev.quorate.runbooks.night.Night;
+import dev.quorate.runbooks.night.Stage;
+import dev.quorate.runbooks.night.Truth;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// Plays a night on the lab's hosts, under the load of its clients.
+final class LabStage implements Stage {
+    private final long began = System.nanoTime();
+    private final Path log;
+    private final Cluster cluster;
+    private final LoggedWrites writes;
+    private final NightBot bot;
+    private final Impatience impatience = new Impatience();
+    /// The hosts without power or network.
+    private final Set<Integer> away = new HashSet<>();
+    private final Set<Integer> copied = new HashSet<>();
+    /// Stands for as long as neither the bot nor a fault has had its turn.
+    private Optional<Truth> inspected = Optional.empty();
+
+    private interface Work<T> {
+        T get() throws IOException, InterruptedException;
+    }
+
+    private interface Chore {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private LabStage(Night night, Path log) throws IOException, InterruptedException {
+        this.log = log;
+        note(night.toString());
+        cluster = night.cluster();
+        writes = new LoggedWrites(cluster.spare());
+        Lab.fetch(cluster.version());
+        Lab.boot(cluster.spare(), choices());
+        bot = new NightBot();
+    }
+
+    /// `log` gets what happens, at once and with its time.
+    static Stage build(Night night, Path log) {
+        return get(() -> new LabStage(night, log));
+    }
+
+    private void note(String text) {
+        var line = String.format(Locale.ROOT, "%6.1f s  %s%n", (System.nanoTime() - began) / 1e9, text);
+        run(() -> Files.writeString(log, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+    }
+
+    private List<String> choices() {
+        var choices = new ArrayList<>(List.of("--spare", "1", "--etcd", cluster.version(), "--load"));
+        choices.add(cluster.usesDiscovery() ? "--discovery" : "--static");
+        if (cluster.hasTls()) {
+            choices.add("--tls");
+        }
+        if (cluster.hasPassword()) {
+            choices.add("--auth");
+        }
+        return choices;
+    }
+
+    @Override
+    public String clusterName() {
+        return "lab";
+    }
+
+    @Override
+    public void say(String person, String words) {
+        inspected = Optional.empty();
+        note(person + "> " + words);
+        run(() -> bot.say(person, words));
+    }
+
+    @Override
+    public Optional<Line> hear(Duration patience) {
+        inspected = Optional.empty();
+        var left = patience;
+        while (true) {
+            impatience.takeStalledPlan().ifPresent(plan -> say("carol", "stop " + plan));
+            var wait = impatience.limit(left);
+            var since = System.nanoTime();
+            var line = get(() -> bot.hear(wait));
+            impatience.note(Duration.ofNanos(System.nanoTime() - since), line);
+            line.ifPresent(heard -> note(heard.kind() + " " + heard.state() + ": " + heard.text()));
+            left = left.minus(wait);
+            if (line.isPresent() || !left.isPositive() || !impatience.isRunUnderWay()) {
+                return line;
+            }
+        }
+    }
+
+    @Override
+    public void copyDisks() {
+        run(() -> {
+            bot.pause();
+            IntStream.rangeClosed(1, cluster.spare())
+                    .filter(LoggedWrites::hasData)
+                    .forEach(copied::add);
+            Lab.run("copy-disks");
+            Lab.run("settle");
+        });
+    }
+
+    @Override
+    public boolean inject(Fault fault) {
+        if (!canHappen(fault)) {
+            return false;
+        }
+        note("* " + fault);
+        change(fault, () -> strike(fault));
+        return true;
+    }
+
+    private boolean canHappen(Fault fault) {
+        var host = fault.host();
+        var isUp = !away.contains(host);
+        return switch (fault.kind()) {
+            case BOT_RESTART, BOT_DISK_FULL -> !bot.isDiskFull();
+            case STALE_DISK -> isUp && LoggedWrites.hasData(host) && copied.contains(host);
+            case WIPE, LOSE_DISK, WRONG_OWNER, UNMOUNT_DISK -> isUp && LoggedWrites.hasData(host);
+            case KILL -> isUp && (host != cluster.spare() || LoggedWrites.hasData(host));
+            case NO_SPACE -> isUp && inspect().served().isPresent();
+            case POWER_OFF, REBOOT, PARTITION, LOW_QUOTA, NEWER_ETCD -> isUp;
+        };
+    }
+
+    private void strike(Fault fault) throws IOException, InterruptedException {
+        var host = fault.host();
+        switch (fault.kind()) {
+            case KILL, REBOOT, WIPE, LOSE_DISK, STALE_DISK, WRONG_OWNER, UNMOUNT_DISK, LOW_QUOTA ->
+                Lab.hurt(host, fault.kind().toString());
+            case POWER_OFF, PARTITION -> {
+                Lab.hurt(host, fault.kind().toString());
+                away.add(host);
+            }
+            case NEWER_ETCD -> {
+                Lab.fetch(cluster.newerVersion());
+                Lab.run("install", String.valueOf(host), cluster.newerVersion());
+            }
+            case NO_SPACE -> Lab.hurt(host, "alarm-nospace");
+            case BOT_RESTART -> bot.restart();
+            case BOT_DISK_FULL -> bot.fillDisk();
+        }
+    }
+
+    @Override
+    public void mend(Fault fault) {
+        note("* " + fault + " ends");
+        change(fault, () -> {
+            if (fault.kind().hitsBot()) {
+                bot.freeDisk();
+            } else {
+                Lab.run("heal", String.valueOf(fault.host()), fault.kind().toString());
+                away.remove(fault.host());
+            }
+        });
+    }
+
+    private void change(Fault fault, Chore change) {
+        inspected = Optional.empty();
+        run(() -> {
+            bot.pause();
+            change.run();
+            if (!fault.kind().hitsBot()) {
+                Lab.run("settle");
+            }
+        });
+    }
+
+    @Override
+    public Truth inspect() {
+        var truth = inspected.orElseGet(() -> get(() -> {
+            bot.pause();
+            var read = writes.inspect();
+            note(read.toString());
+            return read;
+        }));
+        inspected = Optional.of(truth);
+        return truth;
+    }
+
+    @Override
+    public void close() {
+        note("the log of the last bot:\n" + String.join("\n", bot.log()));
+        bot.close();
+        run(Lab::shut);
+    }
+
+    private static void run(Chore chore) {
+        var _ = get(() -> {
+            chore.run();
+            return true;
+        });
+    }
+
+    private static <T> T get(Work<T> work) {
+        try {
+            return work.get();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the night was called off", e);
+        }
+    }
+}

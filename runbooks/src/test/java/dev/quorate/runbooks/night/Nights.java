@@ -1,0 +1,112 @@
+package dev.quorate.runbooks.night;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// One job of `deploy/testbed/nights`. Jobs share a folder, and whoever first makes a night's file in `begun` plays it.
+///
+/// - `keepsAll`: whether the transcript of a night that passes is kept too
+public record Nights(Path folder, long firstSeed, long count, boolean keepsAll) {
+    private enum Result {
+        KEPT("kept"),
+        VIOLATED("FAILED"),
+        /// The stage failed, so the night says nothing about the bot.
+        BROKEN("broken");
+
+        private final String word;
+
+        Result(String word) {
+            this.word = word;
+        }
+    }
+
+    private record Played(Result result, String summary, String transcript) {}
+
+    /// Reads the arguments that the script passes.
+    public static Nights of(String[] arguments) {
+        return new Nights(
+                Path.of(arguments[0]),
+                Long.parseLong(arguments[1]),
+                Long.parseLong(arguments[2]),
+                arguments[3].equals("yes"));
+    }
+
+    /// `replay` is the command that plays on this kind of stage.
+    public void playOn(Function<Night, Stage> stages, String replay) throws IOException {
+        for (var seed = firstSeed; seed < firstSeed + count; seed++) {
+            if (claim(seed)) {
+                var night = Night.draw(seed);
+                var began = System.nanoTime();
+                var played = play(night, stages);
+                report(night, played, Duration.ofNanos(System.nanoTime() - began), replay);
+            }
+        }
+    }
+
+    /// Where a stage may write a log of its own. It is kept with the transcript.
+    public Path logOf(Night night) {
+        return folder.resolve("night-" + night.seed() + ".log");
+    }
+
+    private boolean claim(long seed) throws IOException {
+        try {
+            Files.createFile(folder.resolve("begun").resolve(Long.toString(seed)));
+            return true;
+        } catch (FileAlreadyExistsException _) {
+            return false;
+        }
+    }
+
+    private static Played play(Night night, Function<Night, Stage> stages) {
+        try (var stage = stages.apply(night)) {
+            var verdict = Operator.play(night, stage);
+            return verdict.violations().isEmpty()
+                    ? new Played(Result.KEPT, summarize(verdict), verdict.toString())
+                    : new Played(Result.VIOLATED, verdict.violations().getFirst(), verdict.toString());
+        } catch (RuntimeException | AssertionError e) {
+            var trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            return new Played(Result.BROKEN, e.toString().lines().findFirst().orElse(""), night + "\n\n" + trace);
+        }
+    }
+
+    private static String summarize(Verdict verdict) {
+        return verdict.events().stream()
+                .filter(event -> Stream.of("fault: ", "outcome: ", "end: ").anyMatch(event::startsWith))
+                .collect(Collectors.joining(", "));
+    }
+
+    private void report(Night night, Played played, Duration took, String replay) throws IOException {
+        var text = String.format(
+                Locale.ROOT,
+                "night %-6d %-6s %s; %s; %s; %d s%n",
+                night.seed(),
+                played.result().word,
+                night.cluster(),
+                night.task().operation(),
+                played.summary(),
+                took.toSeconds());
+        var transcript = folder.resolve("night-" + night.seed() + ".txt");
+        if (keepsAll || played.result() != Result.KEPT) {
+            Files.writeString(transcript, played.transcript() + "\n");
+        } else {
+            Files.deleteIfExists(logOf(night));
+        }
+        if (played.result() != Result.KEPT) {
+            text += "  transcript: " + transcript + "\n  replay it:  " + replay + " --nights 1 --seed " + night.seed()
+                    + "\n";
+        }
+        System.out.print(text);
+        Files.writeString(folder.resolve("results"), played.result().word + "\n", StandardOpenOption.APPEND);
+    }
+}
