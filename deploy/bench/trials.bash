@@ -49,7 +49,7 @@ start_bot() {
   "$root/deploy/quorate" serve --config "$lab/quorate.yaml" >"$work/bot.log" 2>&1 &
   bot=$!
   # The bot logs this a few seconds after its start, when its warm-up rehearsals are over.
-  await_bot "$bot" "$work/bot.log" ' warm after '
+  await_bot "$bot" "$work/bot.log" ' warm after ' 300
 }
 
 deploy_lab() { "$root/deploy/lab" "$@"; }

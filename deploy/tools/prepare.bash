@@ -47,14 +47,14 @@ find_tinyproxy() {
 # shellcheck source=deploy/tools/java.bash
 source "$root/deploy/tools/java.bash"
 
-await_bot() { # PROCESS LOG WORDS: waits until the log contains WORDS
-  local _
-  for _ in {1..600}; do
+await_bot() { # PROCESS LOG WORDS [SECONDS=60]: waits until the log contains WORDS
+  local tenths
+  for ((tenths = 0; tenths < ${4:-60} * 10; tenths++)); do
     grep -q "$3" "$2" && return
     kill -0 "$1" 2>/dev/null || break
     sleep 0.1
   done
-  stop 1 "the bot has ended, or did not get ready within a minute; the end of its log:"$'\n'"$(tail -n 20 "$2")"
+  stop 1 "the bot has ended, or did not get ready within ${4:-60} s; the end of its log:"$'\n'"$(tail -n 20 "$2")"
 }
 
 # Succeeds if the jars exist and none of their sources is newer.
