@@ -70,7 +70,20 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                                 + own.get().words() + ".");
             }
         }
-        return Optional.empty();
+        return own.flatMap(this::behindItsBackup);
+    }
+
+    /// The disk may have been emptied or rolled back since the plan copied it.
+    private Optional<StartVerdict> behindItsBackup(Copy own) {
+        return seen.aside().stream()
+                .filter(copy ->
+                        copy.host().equals(start.host()) && start.backup().equals(Optional.of(copy.path())))
+                .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(own))
+                .findFirst()
+                .flatMap(copy -> unsafe(
+                        "The data on " + start.host() + " has gone back to " + own.words() + ". Its backup in "
+                                + copy.path() + " has revision " + copy.revision() + ".",
+                        "That puts the backup in its place. Then ask `diagnose`."));
     }
 
     /// Returns another host on which etcd is started as the same member.

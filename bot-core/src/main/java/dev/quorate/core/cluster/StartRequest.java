@@ -9,6 +9,7 @@ import java.util.Set;
 /// - `voters`: how many the cluster has at that point; without a quorum there may be no member list
 /// - `givenUp`: the hosts whose data does not count, because people have approved that the cluster goes on without it
 /// - `fullAt`: the quota at which the plan accepts a full database; `Long.MAX_VALUE` if it accepts none
+/// - `backup`: the directory on the host into which the plan has copied the data before a lone start
 /// - `pending`: what earlier steps will have done by then. Only planning has any; a run sees it on the hosts
 public record StartRequest(
         Address host,
@@ -17,6 +18,7 @@ public record StartRequest(
         int voters,
         Set<Address> givenUp,
         long fullAt,
+        Optional<String> backup,
         Pending pending) {
 
     public StartRequest {
@@ -53,7 +55,14 @@ public record StartRequest(
     /// A start from the member's own data, by itself and now.
     public static StartRequest toRejoin(Address host, ClusterId cluster, int voters) {
         return new StartRequest(
-                host, Kind.REJOIN, Optional.of(cluster), voters, Set.of(), Long.MAX_VALUE, Pending.NOTHING);
+                host,
+                Kind.REJOIN,
+                Optional.of(cluster),
+                voters,
+                Set.of(),
+                Long.MAX_VALUE,
+                Optional.empty(),
+                Pending.NOTHING);
     }
 
     /// The same for whoever has no plan. Without a member list, the endpoints stand for the voters.
@@ -69,6 +78,7 @@ public record StartRequest(
                 listed > 0 ? listed : seen.endpoints().size(),
                 Set.of(),
                 Long.MAX_VALUE,
+                Optional.empty(),
                 Pending.NOTHING);
     }
 
@@ -81,6 +91,7 @@ public record StartRequest(
                 voters,
                 givenUp,
                 fullAt,
+                backup,
                 new Pending(restarted, Set.of(), Set.of(), Optional.empty()));
     }
 }

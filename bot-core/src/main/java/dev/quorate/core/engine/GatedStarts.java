@@ -74,7 +74,12 @@ final class GatedStarts implements ActionExecutor.Gate {
                 .isPresent()) {
             return Optional.empty();
         }
-        var verdict = StartGate.verdict(start, withPast.apply(looks.withAllData(seen)));
+        var read = withPast.apply(looks.withAllData(seen));
+        var verdict = StartGate.verdict(
+                start,
+                start.backup()
+                        .map(path -> looks.withBackup(start.host(), path, read))
+                        .orElse(read));
         return switch (verdict) {
             case StartVerdict.Safe _ -> Optional.empty();
             case StartVerdict.Final _ -> Optional.of(verdict).filter(_ -> mark.isBack() || !plan.finishesUpgrade());

@@ -114,6 +114,10 @@ final class Looks {
         return closer.atAllLogs(seen);
     }
 
+    ClusterState withBackup(Address host, String path, ClusterState seen) {
+        return closer.atBackup(host, path, seen);
+    }
+
     /// Adds to the look the data on this step's host, which is read while nothing runs there.
     ClusterState atData(ClusterState seen) {
         return focus.map(host -> closer.atData(host, seen)).orElse(seen);

@@ -1,5 +1,6 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -8,6 +9,7 @@ import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.port.HostReader;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Reads how far the data goes that lies set aside on the hosts. It may be the furthest there is, and clients may have
 /// seen its revisions.
@@ -21,6 +23,11 @@ public record AsideCopies(HostReader hosts) {
                         .flatMap(List::stream)
                         .toList())
                 : seen;
+    }
+
+    ClusterState with(Address host, String path, ClusterState seen) {
+        var read = hosts.readSetAside(host, path, DEADLINE).map(stored -> new AsideCopy(host, path, stored.revision()));
+        return seen.beside(Stream.concat(seen.aside().stream(), read.stream()).toList());
     }
 
     private List<AsideCopy> on(HostView host, List<AsideCopy> known) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.observe;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.plan.Detail;
@@ -21,6 +22,11 @@ public record DetailedLook(ClusterReader cluster, Clock clock) {
 
     public ClusterState atAllLogs(ClusterState seen) throws InterruptedException {
         return new StoredData(cluster, clock).forElection(seen);
+    }
+
+    /// Adds how far the data in this directory goes, if it can be read.
+    public ClusterState atBackup(Address host, String path, ClusterState seen) {
+        return new AsideCopies(cluster.hosts()).with(host, path, seen);
     }
 
     public ClusterState atData(HostFocus focus, ClusterState seen) {

@@ -64,6 +64,7 @@ public record PlannedStarts(Plan plan) {
                 forward.voters(),
                 served.isPresent() ? survivor().stream().collect(Collectors.toSet()) : Set.of(),
                 forward.fullAt(),
+                Optional.empty(),
                 forward.pending());
     }
 
@@ -78,7 +79,14 @@ public record PlannedStarts(Plan plan) {
         var voters =
                 kind == Kind.RESTORED ? plan.focus().size() : members.quorum().voters();
         return new StartRequest(
-                host, kind, Optional.of(plan.clusterId()), voters, givenUp(done, kind), fullAt(done), pending);
+                host,
+                kind,
+                Optional.of(plan.clusterId()),
+                voters,
+                givenUp(done, kind),
+                fullAt(done),
+                backup(done).filter(_ -> kind == Kind.ALONE),
+                pending);
     }
 
     private Kind kind(int number, Action action, Arithmetic members) {
@@ -128,6 +136,13 @@ public record PlannedStarts(Plan plan) {
                     .forEach(step -> step.effects().host().ifPresent(hosts::remove));
         }
         return hosts;
+    }
+
+    private static Optional<String> backup(List<Step> done) {
+        return done.stream()
+                .flatMap(step -> step.action().as(Action.CopyData.class).stream())
+                .map(copy -> copy.dataDirectory() + "/member." + copy.suffix())
+                .findFirst();
     }
 
     private static long fullAt(List<Step> done) {

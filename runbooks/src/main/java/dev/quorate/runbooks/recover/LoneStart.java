@@ -30,6 +30,7 @@ import dev.quorate.runbooks.steps.Stamp;
 import dev.quorate.runbooks.steps.VerifySteps;
 import dev.quorate.runbooks.steps.VersionHazards;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -174,9 +175,20 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     private List<Step> stoppingTheOthers() {
         var steps = new ArrayList<Step>();
-        founders().forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
-        others().forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
+        emptyFirst(founders()).forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
+        emptyFirst(others()).forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
         return steps;
+    }
+
+    /// A running member with data keeps those without from founding a cluster, so it is stopped after them.
+    private List<EtcdHost> emptyFirst(List<EtcdHost> places) {
+        var withData = cluster.survivors().stream()
+                .filter(one -> !one.isEmpty() && one.place().unit().running())
+                .map(one -> one.place().address())
+                .toList();
+        return places.stream()
+                .sorted(Comparator.comparing(place -> withData.contains(place.address())))
+                .toList();
     }
 
     /// Whether the chosen member may be what keeps the others from serving less data. They cannot follow its log, or it

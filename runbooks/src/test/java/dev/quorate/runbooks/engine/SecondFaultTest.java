@@ -219,4 +219,20 @@ class SecondFaultTest {
         assertThat(acknowledged).hasSize(100);
         servesAllWrites();
     }
+
+    @Test
+    void a_survivor_whose_data_went_back_after_its_backup_does_not_start_alone() throws InterruptedException {
+        machines.copyDisks();
+        write();
+        bot.cluster.kill(1);
+        machines.emptyDisk(2);
+        machines.emptyDisk(3);
+        bot.interceptor.before("WriteDropIn", () -> machines.putOldDiskBack(1));
+
+        assertThat(runs("recover cluster from 10.0.1.1", RunState.NEEDS_PERSON)).contains("has gone back to");
+        orders("abort", RunState.FAILED);
+        runs("recover cluster from 10.0.1.1", RunState.DONE);
+
+        servesAllWrites();
+    }
 }

@@ -296,6 +296,24 @@ class FurthestCopyTest {
         assertThat(advised).hasSize(2);
     }
 
+    @Test
+    void a_second_running_survivor_is_stopped_after_them_too() {
+        var scene = SceneFactory.OLD.of(5);
+        for (var number = 1; number <= 5; number++) {
+            if (number <= 2) {
+                scene.reading(number, new EndpointView.NotCurrent("no quorum"));
+            } else {
+                scene.silent(number).host(number, SceneHost::crashLoops).host(number, SceneHost::wiped);
+            }
+        }
+
+        assertThat(asking("10.0.1.1", scene)
+                        .plan()
+                        .actions(Action.Fence.class)
+                        .map(fence -> fence.host().value()))
+                .startsWith("10.0.1.3", "10.0.1.4", "10.0.1.5", "10.0.1.2", "10.0.1.1");
+    }
+
     /// While the survivor runs, it tells the others that their ids are taken. Without it they found an empty cluster.
     @Test
     void a_running_survivor_is_stopped_after_the_members_that_restart_without_data() {
