@@ -129,6 +129,12 @@ public record Copies(ClusterState seen, ClusterHealth.Clear cluster) {
         return standing instanceof Further || standing instanceof Apart;
     }
 
+    /// @deprecated Use the gate, which also answers without a quorum.
+    @Deprecated
+    public boolean mayStart(Address host) {
+        return new StartSafety(seen, StartRequest.toRejoin(host, seen)).verdict() instanceof StartVerdict.Safe;
+    }
+
     /// Describes both sides: `the healthy two hold revision 1, 10.0.1.1 has revision 298 (last written 11:32 UTC)`.
     public String words(Address host) {
         var found = data(host);

@@ -37,8 +37,20 @@ public record DatabaseEnd(
     }
 
     public DatabaseEnd(
+            long revision,
+            long index,
+            Optional<StoredChange> newest,
+            Shared shared,
+            Set<MemberId> learners,
+            List<Alarm> alarms,
+            boolean growing,
+            Optional<LogEntry> lastWrite) {
+        this(revision, index, newest, shared, learners, alarms, growing, lastWrite, 0, Optional.empty(), false);
+    }
+
+    public DatabaseEnd(
             long revision, long index, Optional<StoredChange> newest, Shared shared, Set<MemberId> learners) {
-        this(revision, index, newest, shared, learners, List.of(), false, Optional.empty(), 0, Optional.empty(), false);
+        this(revision, index, newest, shared, learners, List.of(), false, Optional.empty());
     }
 
     public DatabaseEnd(long revision, long index, Optional<StoredChange> newest, Shared shared) {

@@ -76,6 +76,7 @@ record World(
                                         isMixed()
                                                 && !(change instanceof Change.Stop
                                                         || change instanceof Change.MoveLeader)
+                                                && !joinsEtcd3(change)
                                                 && !leavesEveryVote(change)),
                                 danger("etcd refuses", !etcdTakes(change)))
                         .flatMap(Optional::stream)
@@ -175,6 +176,13 @@ record World(
     private boolean leavesEveryVote(Change change) {
         return change instanceof Change.RemoveMember
                 && Integer.bitCount(voters & healthy & ~(1 << goes(change))) == Integer.bitCount(voters & healthy);
+    }
+
+    private boolean joinsEtcd3(Change change) {
+        return (change instanceof Change.AddLearner
+                        || change instanceof Change.AddVoter
+                        || change instanceof Change.Promote)
+                && answering().allMatch(release -> release.version().major() == 3);
     }
 
     private boolean isMixed() {

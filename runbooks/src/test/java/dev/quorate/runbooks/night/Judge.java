@@ -17,6 +17,10 @@ final class Judge {
     private final List<String> violations = new ArrayList<>();
     private final Set<String> excuses = new TreeSet<>();
     private final Set<Integer> lowQuotas = new HashSet<>();
+
+    /// The hosts on which systemd may keep restarting etcd since a fault, so that it reads a later quota too.
+    private final Set<Integer> restarting = new HashSet<>();
+
     private Truth last;
     /// Older than any snapshot of the night.
     private final Writes first;
@@ -48,6 +52,9 @@ final class Judge {
                 fault.kind() == Kind.NO_SPACE || (STARTS.contains(fault.kind()) && lowQuotas.contains(fault.host()));
         if (fault.kind() == Kind.LOW_QUOTA) {
             lowQuotas.add(fault.host());
+            isAlarmDue |= restarting.contains(fault.host());
+        } else if (fault.kind() == Kind.WIPE || fault.kind() == Kind.STALE_DISK) {
+            restarting.add(fault.host());
         }
     }
 

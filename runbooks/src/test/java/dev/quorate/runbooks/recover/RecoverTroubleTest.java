@@ -126,6 +126,20 @@ class RecoverTroubleTest {
         }
     }
 
+    /// Without a quorum it answers no client, so only its unit shows that it is back.
+    @Test
+    void a_lost_host_that_wakes_up_stops_everything_before_the_survivor_starts_alone() throws InterruptedException {
+        try (var bot = new RehearsalBot(new Size(3, 0, 0))) {
+            bot.cluster.kill(1);
+            bot.cluster.wipe(2);
+            bot.cluster.powerOff(3);
+            bot.interceptor.before("UnmaskAndReload", () -> bot.cluster.powerOn(3));
+            bot.runs(ASK + " lost 10.0.1.3");
+            assertThat(bot.outcome().text()).startsWith("needs a person: ").contains("10.0.1.3");
+            assertThat(bot.kinds()).doesNotContain("StartAlone");
+        }
+    }
+
     /// Guards against recording the refusal but running the step anyway.
     @Test
     void a_step_whose_check_before_it_does_not_hold_is_not_done() throws InterruptedException {
