@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -64,7 +65,7 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
     /// The hosts whose client port the bot cannot reach. Their members go on as before.
     public final Set<String> hidden = ConcurrentHashMap.newKeySet();
 
-    /// What every directory that was set aside holds, if the test needs more than the simulation keeps.
+    /// What the data of an undone lone start holds, if the test needs more than the simulation keeps.
     public volatile Optional<DatabaseEnd> setAside = Optional.empty();
 
     /// Whether the logs of stopped members show that they have every entry that was applied.
@@ -231,7 +232,8 @@ public final class PortInterceptor implements ForwardingEtcd, ForwardingHosts {
 
     @Override
     public Optional<DatabaseEnd> readSetAside(Address host, String directory, Duration deadline) {
-        return cluster.readSetAside(host, directory, deadline).map(found -> setAside.orElse(found));
+        return cluster.readSetAside(host, directory, deadline)
+                .map(found -> directory.endsWith(KeptCopies.LONE) ? setAside.orElse(found) : found);
     }
 
     private void beforeAct(String kind) {
