@@ -220,7 +220,9 @@ final class DiscordLabTest {
     private void isFoundGood() throws InterruptedException {
         try (var check = LabBot.quorate(
                 "check", "--config", folder.resolve("quorate.yaml").toString())) {
-            assertThat(check.end(SOON).text()).contains("discord: ").doesNotContain("fail  discord");
+            assertThat(check.end(SOON.multipliedBy(2)).text())
+                    .contains("discord: ")
+                    .doesNotContain("fail  discord");
         }
     }
 

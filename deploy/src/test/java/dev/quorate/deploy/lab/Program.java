@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// A running program whose output goes to its own files. It is stopped by its process handle, never by name.
 final class Program implements AutoCloseable {
@@ -27,7 +28,10 @@ final class Program implements AutoCloseable {
         try {
             var out = Files.createTempFile("quorate-lab-", ".out");
             var err = Files.createTempFile("quorate-lab-", ".err");
-            var builder = new ProcessBuilder(words)
+            // Linux may share the cores out by session, and each service of a lab host has one. In the session of the
+            // tests, all bots together would get as much as one of those services.
+            var builder = new ProcessBuilder(
+                            Stream.concat(Stream.of("setsid"), words.stream()).toList())
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectOutput(out.toFile())
                     .redirectError(err.toFile());
