@@ -60,14 +60,21 @@ final class CrashAudit {
         return wrongs;
     }
 
-    /// A recovery stops its survivor twice; everything else happens once.
+    /// A recovery may stop and unmask its survivor twice; everything else happens once.
     private static long planned(String act, List<Entry> entries) {
         return Math.max(
                 1,
                 Progress.of(entries).request().plan().steps().stream()
-                        .filter(step ->
-                                step.action() instanceof Action.Fence(var host, _) && act.equals("Fence " + host))
+                        .filter(step -> isRepeatable(step.action(), act))
                         .count());
+    }
+
+    /// The mask is lifted by an act of its own before a start, so that the gate can read the unit's settings.
+    private static boolean isRepeatable(Action action, String act) {
+        return (action instanceof Action.Fence(var fenced, _) && act.equals("Fence " + fenced))
+                || (action instanceof Action.UnmaskAndReload(var host, _) && act.equals("UnmaskAndReload " + host))
+                || (action instanceof Action.UnmaskAndStart(var started, _)
+                        && act.equals("UnmaskAndReload " + started));
     }
 
     private void record(List<Entry> entries) {
