@@ -12,10 +12,15 @@ public record Address(String value) implements Comparable<Address> {
     }
 
     public static boolean isValid(String text) {
-        return !text.isEmpty()
-                && text.length() <= LONGEST
-                && text.charAt(0) != '-'
-                && text.chars().allMatch(Address::isAllowed);
+        if (text.isEmpty() || text.length() > LONGEST || text.charAt(0) == '-') {
+            return false;
+        }
+        for (var at = 0; at < text.length(); at++) {
+            if (!isAllowed(text.charAt(at))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Allows only ASCII, whose last letter is z.

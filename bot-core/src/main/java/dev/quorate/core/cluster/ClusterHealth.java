@@ -252,15 +252,17 @@ public sealed interface ClusterHealth permits Picture {
             answered.forEach(view -> reasons.add(
                     view.endpoint() + " belongs to cluster " + view.status().clusterId() + "."));
         }
-        var lists = current.stream()
-                .map(view -> memberships((EndpointView.Current) view.reading()))
-                .distinct()
-                .toList();
-        if (lists.size() > 1) {
+        if (current.stream().skip(1).anyMatch(view -> !listsSame(view, current.getFirst()))) {
             current.forEach(view -> reasons.add(
                     view.endpoint() + " lists " + memberships((EndpointView.Current) view.reading()) + "."));
         }
         return reasons;
+    }
+
+    private static boolean listsSame(EndpointView.Answered one, EndpointView.Answered other) {
+        var ours = (EndpointView.Current) one.reading();
+        var theirs = (EndpointView.Current) other.reading();
+        return ours.members().equals(theirs.members()) || memberships(ours).equals(memberships(theirs));
     }
 
     private static String memberships(EndpointView.Current reading) {

@@ -1,6 +1,8 @@
 package dev.quorate.core.cluster;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +73,12 @@ public record ClusterState(
     }
 
     public Optional<HostView> host(Address address) {
-        return hosts.stream().filter(host -> host.address().equals(address)).findFirst();
+        for (var host : hosts) {
+            if (host.address().equals(address)) {
+                return Optional.of(host);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns every host that was visited or that answers at an endpoint.
@@ -100,10 +107,13 @@ public record ClusterState(
     }
 
     public List<EndpointView.Answered> answered() {
-        return endpoints.stream()
-                .filter(EndpointView.Answered.class::isInstance)
-                .map(EndpointView.Answered.class::cast)
-                .toList();
+        var found = new ArrayList<EndpointView.Answered>(endpoints.size());
+        for (var view : endpoints) {
+            if (view instanceof EndpointView.Answered answered) {
+                found.add(answered);
+            }
+        }
+        return Collections.unmodifiableList(found);
     }
 
     /// Returns the member list of the most advanced member that answers without a quorum. It may be stale, and is
@@ -122,8 +132,7 @@ public record ClusterState(
     }
 
     /// Returns the version that the members have agreed on, if metrics or a database were read. A member that is down
-    /// may
-    /// have missed the last change, so the highest counts. A new cluster is at 3.0 for its first seconds.
+    /// may have missed the last change, so the highest counts. A new cluster is at 3.0 for its first seconds.
     public Optional<Version> clusterVersion() {
         var reported = exam.endpoints().values().stream()
                 .flatMap(vitals -> vitals.latest().flatMap(sample -> sample.of(Metric.CLUSTER_VERSION)).stream())
@@ -148,9 +157,13 @@ public record ClusterState(
 
     /// The endpoint that answers as this member, if any does.
     public Optional<EndpointView.Answered> answeringAs(MemberId id) {
-        return answered().stream()
-                .filter(view -> view.status().memberId().equals(id))
-                .findFirst();
+        for (var view : endpoints) {
+            if (view instanceof EndpointView.Answered answered
+                    && answered.status().memberId().equals(id)) {
+                return Optional.of(answered);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Checks whether an endpoint at this member's address was queried. If not, it counts as down but may be alive.

@@ -37,7 +37,8 @@ public record Fingerprint(SortedMap<String, String> facts) {
     /// One fact that differs between two looks. An empty text means that the fact was absent.
     public record Difference(String key, String was, String is) {
         public String kind() {
-            return key.split("/", 2)[0];
+            var slash = key.indexOf('/');
+            return slash < 0 ? key : key.substring(0, slash);
         }
 
         public String subject() {
@@ -58,6 +59,9 @@ public record Fingerprint(SortedMap<String, String> facts) {
 
     /// Returns the changes from this fingerprint to the other, sorted by key.
     public List<Difference> differences(Fingerprint now) {
+        if (facts.equals(now.facts)) {
+            return List.of();
+        }
         var keys = new TreeSet<>(facts.keySet());
         keys.addAll(now.facts.keySet());
         var found = new ArrayList<Difference>();

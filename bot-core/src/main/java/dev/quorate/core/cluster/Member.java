@@ -1,7 +1,6 @@
 package dev.quorate.core.cluster;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /// An entry of the cluster's member list. `name` and `clientUrls` are empty until the member has started once. The
 /// list shows a dead member as "started", too.
@@ -22,8 +21,16 @@ public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> cli
 
     /// Case does not matter in the name of a host.
     public boolean isAt(Address address) {
-        return Stream.concat(peerUrls.stream(), clientUrls.stream())
-                .anyMatch(url -> url.address().value().equalsIgnoreCase(address.value()));
+        return isAt(address, peerUrls) || isAt(address, clientUrls);
+    }
+
+    private static boolean isAt(Address address, List<Url> urls) {
+        for (var url : urls) {
+            if (url.host().equalsIgnoreCase(address.value())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean hasPeerUrl(Url url) {

@@ -12,6 +12,8 @@ final class StartArguments {
     private static final Pattern BRACED = Pattern.compile("\\$\\{(\\w+)}");
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"|'[^']*+')++");
 
+    private static final Pattern SHELL = Pattern.compile("(?:.*/)?(?:ba|da)?sh");
+
     private StartArguments() {}
 
     /// Expands variables by the rules of systemd.service(5). `$NAME` as a separate word becomes the words of that
@@ -19,6 +21,9 @@ final class StartArguments {
     /// words.
     static List<String> expanded(List<String> words, Map<String, String> environment) {
         var text = shellText(words);
+        if (text < 0 && words.stream().noneMatch(word -> word.contains("$"))) {
+            return words;
+        }
         return Stream.iterate(0, at -> at < words.size(), at -> at + 1)
                 .flatMap(at -> at == text
                         ? unquoted(braced(words.get(at), environment))
@@ -35,7 +40,7 @@ final class StartArguments {
     }
 
     static boolean isShell(String word) {
-        return word.matches("(?:.*/)?(?:ba|da)?sh");
+        return word.endsWith("sh") && SHELL.matcher(word).matches();
     }
 
     private static String braced(String word, Map<String, String> environment) {

@@ -38,6 +38,9 @@ record LastStart(List<LogLine> lines) {
 
     static LastStart on(HostView.Reached host, ClusterState seen) {
         var log = log(host, seen);
+        if (log.isEmpty()) {
+            return new LastStart(log);
+        }
         var sinceReady = sinceReady(host, seen).lines();
         var marker = BEGINNINGS.stream()
                 .filter(pattern -> last(pattern, log) >= 0)
@@ -102,9 +105,13 @@ record LastStart(List<LogLine> lines) {
 
     /// Returns the newest line with this pattern.
     Optional<Match> find(Pattern pattern) {
-        return lines.reversed().stream()
-                .flatMap(line -> pattern.matcher(line.text()).results().limit(1).map(found -> new Match(line, found)))
-                .findFirst();
+        for (var line : lines.reversed()) {
+            var matcher = pattern.matcher(line.text());
+            if (matcher.find()) {
+                return Optional.of(new Match(line, matcher.toMatchResult()));
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns that line as evidence, or none.

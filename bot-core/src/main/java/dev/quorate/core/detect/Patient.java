@@ -22,12 +22,15 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// One endpoint, with all that a look knows of the member behind it.
-record Patient(ClusterState seen, EndpointView view) {
+record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
     /// A line of the log that is older tells nothing about now.
     static final Duration LATELY = Duration.ofMinutes(5);
 
     static List<Patient> all(ClusterState seen) {
-        return seen.endpoints().stream().map(view -> new Patient(seen, view)).toList();
+        var health = seen.health();
+        return seen.endpoints().stream()
+                .map(view -> new Patient(seen, health, view))
+                .toList();
     }
 
     Address host() {
@@ -35,7 +38,10 @@ record Patient(ClusterState seen, EndpointView view) {
     }
 
     List<Patient> others() {
-        return all(seen).stream().filter(other -> !other.view.equals(view)).toList();
+        return seen.endpoints().stream()
+                .filter(other -> !other.equals(view))
+                .map(other -> new Patient(seen, health, other))
+                .toList();
     }
 
     Vitals vitals() {
@@ -52,7 +58,7 @@ record Patient(ClusterState seen, EndpointView view) {
 
     Optional<MemberId> id() {
         return status().map(EndpointView.Status::memberId)
-                .or(() -> seen.health() instanceof ClusterHealth.Clear clear
+                .or(() -> health instanceof ClusterHealth.Clear clear
                         ? clear.members().stream()
                                 .filter(member -> member.isAt(host()))
                                 .map(Member::id)
@@ -81,7 +87,7 @@ record Patient(ClusterState seen, EndpointView view) {
     }
 
     boolean leads() {
-        return seen.health() instanceof ClusterHealth.Clear clear && id().equals(Optional.of(clear.leader()));
+        return health instanceof ClusterHealth.Clear clear && id().equals(Optional.of(clear.leader()));
     }
 
     Optional<Long> now(Metric metric) {

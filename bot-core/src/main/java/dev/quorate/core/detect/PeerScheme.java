@@ -77,7 +77,7 @@ final class PeerScheme implements Detector {
 
     /// Its peer URLs in the member list; none if no member tells that list.
     private static List<Url> listed(Patient member) {
-        var members = member.seen().health() instanceof ClusterHealth.Clear clear
+        var members = member.health() instanceof ClusterHealth.Clear clear
                 ? clear.members().stream()
                 : member.seen().answered().stream()
                         .flatMap(view -> view.reading() instanceof EndpointView.NotCurrent(_, var list)
@@ -92,7 +92,7 @@ final class PeerScheme implements Detector {
 
     /// Members that have found no quorum since their start answer nobody, so only their logs tell.
     private static Optional<Clue> logged(Patient member, String scheme) {
-        if (!(member.seen().health() instanceof ClusterHealth.NoQuorum)) {
+        if (!(member.health() instanceof ClusterHealth.NoQuorum)) {
             return Optional.empty();
         }
         return member.others().stream()

@@ -38,6 +38,9 @@ record UsedCertificate(Role role, String name, boolean isFile, Symptoms.Certific
                 .of(member.host())
                 .ifPresent(exam -> exam.certificates()
                         .forEach((role, file) -> found.put(role, new UsedCertificate(role, file.path(), true, file))));
+        if (found.isEmpty()) {
+            return found;
+        }
         if (peerUrl(member).filter(url -> url.scheme().equals("http")).isPresent()) {
             found.keySet().removeAll(Set.of(Role.PEER, Role.PEER_CA));
         }
@@ -92,7 +95,7 @@ record UsedCertificate(Role role, String name, boolean isFile, Symptoms.Certific
 
     /// The URL at which the others dial this member.
     static Optional<Url> peerUrl(Patient member) {
-        var listed = member.seen().health() instanceof ClusterHealth.Clear clear
+        var listed = member.health() instanceof ClusterHealth.Clear clear
                 ? member.id()
                         .flatMap(clear::member)
                         .flatMap(entry -> entry.peerUrls().stream().findFirst())

@@ -86,6 +86,10 @@ public final class Drift {
     /// that the plan added is found in either look by its peer URL.
     public static List<Fingerprint.Difference> unexplained(
             Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+        var differences = baseline.differences(now);
+        if (differences.isEmpty()) {
+            return differences;
+        }
         var ours = members(plan, begun, baseline);
         ours.addAll(members(plan, begun, now));
         var touched = addresses(plan, begun);
@@ -94,7 +98,7 @@ public final class Drift {
                 || isStalled(plan, begun, now)
                 || isWholeAgain(plan, begun, baseline, now)
                 || isGivenUp(plan, begun, baseline);
-        return baseline.differences(now).stream()
+        return differences.stream()
                 .filter(difference -> !(reborn && isAboutMembers(difference)))
                 .filter(difference -> !(difference.kind().equals("run") && leaving.contains(difference.subject())))
                 .filter(difference -> !isExplained(difference, ours, touched))
