@@ -131,6 +131,57 @@ public record ClusterState(
                 .orElse(List.of());
     }
 
+    /// Returns the hosts of the voters, as well as they are known. Without a quorum the list in the furthest copy of
+    /// the data counts. If no list can be read, the endpoints stand for the voters.
+    public List<Address> voterHosts() {
+        var voters = health() instanceof ClusterHealth.Clear clear
+                ? hostsOf(clear.voters())
+                : Copy.furthestFirst(
+                                addresses().stream()
+                                        .filter(host -> !isRetired(host))
+                                        .toList(),
+                                host -> Copy.on(host, this))
+                        .stream()
+                        .map(this::voterHostsKnownOn)
+                        .filter(listed -> !listed.isEmpty())
+                        .findFirst()
+                        .orElse(List.of());
+        return voters.isEmpty()
+                ? endpoints.stream().map(view -> view.endpoint().address()).toList()
+                : voters;
+    }
+
+    /// A database may keep removed members, so its list counts only if all of them have an endpoint.
+    private List<Address> voterHostsKnownOn(Address host) {
+        for (var view : answered()) {
+            if (view.endpoint().address().equals(host)
+                    && view.reading() instanceof EndpointView.NotCurrent(_, var listed)
+                    && !listed.isEmpty()) {
+                return hostsOf(listed.stream().filter(Member::voter).toList());
+            }
+        }
+        var stored = facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::database).stream()
+                .flatMap(database -> database.members().stream())
+                .filter(member -> !member.learner())
+                .flatMap(member -> Url.parse(member.peerUrl()).stream())
+                .map(Url::address)
+                .distinct()
+                .toList();
+        var withEndpoint =
+                endpoints.stream().map(view -> view.endpoint().address()).toList();
+        return withEndpoint.containsAll(stored) ? stored : List.of();
+    }
+
+    private List<Address> hostsOf(List<Member> members) {
+        return members.stream()
+                .map(member -> endpoints.stream()
+                        .map(view -> view.endpoint().address())
+                        .filter(member::isAt)
+                        .findFirst()
+                        .orElseGet(() -> new Address(member.where())))
+                .toList();
+    }
+
     /// Returns the version that the members have agreed on, if metrics or a database were read. A member that is down
     /// may have missed the last change, so the highest counts. A new cluster is at 3.0 for its first seconds.
     public Optional<Version> clusterVersion() {

@@ -3,6 +3,8 @@ package dev.quorate.core.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// How far the database of a stopped member goes, read from its file. etcd flushes its database about ten times a
 /// second, so the log may be ahead of it, never behind.
@@ -19,6 +21,7 @@ import java.util.Set;
 /// - `clusterVersion`: the version that the members had agreed on when it was written
 /// - `reproducible`: a new member would get exactly this data. Either the log begins at a snapshot, so that etcd sends
 ///   the database, or the log still has every entry that was applied. False if that is not known
+/// - `members`: its member list; empty if that is damaged. Up to etcd 3.5 it may still have removed members
 public record DatabaseEnd(
         long revision,
         long index,
@@ -30,10 +33,12 @@ public record DatabaseEnd(
         Optional<LogEntry> lastWrite,
         long bytes,
         Optional<Version> clusterVersion,
-        boolean reproducible) {
+        boolean reproducible,
+        List<StoredMembers.One> members) {
     public DatabaseEnd {
         learners = Set.copyOf(learners);
         alarms = alarms.stream().sorted().toList();
+        members = List.copyOf(members);
     }
 
     public DatabaseEnd(
@@ -45,7 +50,19 @@ public record DatabaseEnd(
             List<Alarm> alarms,
             boolean growing,
             Optional<LogEntry> lastWrite) {
-        this(revision, index, newest, shared, learners, alarms, growing, lastWrite, 0, Optional.empty(), false);
+        this(
+                revision,
+                index,
+                newest,
+                shared,
+                learners,
+                alarms,
+                growing,
+                lastWrite,
+                0,
+                Optional.empty(),
+                false,
+                List.of());
     }
 
     public DatabaseEnd(
@@ -66,92 +83,85 @@ public record DatabaseEnd(
     }
 
     public DatabaseEnd with(Shared found) {
-        return new DatabaseEnd(
-                revision,
-                index,
-                newest,
-                found,
-                learners,
-                alarms,
-                growing,
-                lastWrite,
-                bytes,
-                clusterVersion,
-                reproducible);
+        return edited(copy -> copy.shared = found);
     }
 
     public DatabaseEnd with(Set<MemberId> found) {
-        return new DatabaseEnd(
-                revision,
-                index,
-                newest,
-                shared,
-                found,
-                alarms,
-                growing,
-                lastWrite,
-                bytes,
-                clusterVersion,
-                reproducible);
+        return edited(copy -> copy.learners = found);
+    }
+
+    /// Sets the member list, and the learners in it.
+    public DatabaseEnd withMembers(List<StoredMembers.One> found) {
+        return edited(copy -> copy.members = found)
+                .with(found.stream()
+                        .filter(StoredMembers.One::learner)
+                        .map(StoredMembers.One::id)
+                        .collect(Collectors.toSet()));
     }
 
     public DatabaseEnd alarmed(List<Alarm> found) {
-        return new DatabaseEnd(
-                revision,
-                index,
-                newest,
-                shared,
-                learners,
-                found,
-                growing,
-                lastWrite,
-                bytes,
-                clusterVersion,
-                reproducible);
+        return edited(copy -> copy.alarms = found);
     }
 
     public DatabaseEnd grown() {
-        return new DatabaseEnd(
-                revision,
-                index,
-                newest,
-                shared,
-                learners,
-                alarms,
-                true,
-                lastWrite,
-                bytes,
-                clusterVersion,
-                reproducible);
+        return edited(copy -> copy.growing = true);
     }
 
     public DatabaseEnd logged(Optional<LogEntry> found) {
-        return new DatabaseEnd(
-                revision, index, newest, shared, learners, alarms, growing, found, bytes, clusterVersion, reproducible);
+        return edited(copy -> copy.lastWrite = found);
     }
 
     public DatabaseEnd withSize(long found) {
+        return edited(copy -> copy.bytes = found);
+    }
+
+    public DatabaseEnd withClusterVersion(Optional<Version> found) {
+        return edited(copy -> copy.clusterVersion = found);
+    }
+
+    public DatabaseEnd reproducible(boolean found) {
+        return edited(copy -> copy.reproducible = found);
+    }
+
+    private DatabaseEnd edited(Consumer<Draft> edit) {
+        var copy = new Draft(this);
+        edit.accept(copy);
         return new DatabaseEnd(
                 revision,
                 index,
                 newest,
-                shared,
-                learners,
-                alarms,
-                growing,
-                lastWrite,
-                found,
-                clusterVersion,
-                reproducible);
+                copy.shared,
+                copy.learners,
+                copy.alarms,
+                copy.growing,
+                copy.lastWrite,
+                copy.bytes,
+                copy.clusterVersion,
+                copy.reproducible,
+                copy.members);
     }
 
-    public DatabaseEnd withClusterVersion(Optional<Version> found) {
-        return new DatabaseEnd(
-                revision, index, newest, shared, learners, alarms, growing, lastWrite, bytes, found, reproducible);
-    }
+    private static final class Draft {
+        Shared shared;
+        Set<MemberId> learners;
+        List<Alarm> alarms;
+        boolean growing;
+        Optional<LogEntry> lastWrite;
+        long bytes;
+        Optional<Version> clusterVersion;
+        boolean reproducible;
+        List<StoredMembers.One> members;
 
-    public DatabaseEnd reproducible(boolean found) {
-        return new DatabaseEnd(
-                revision, index, newest, shared, learners, alarms, growing, lastWrite, bytes, clusterVersion, found);
+        Draft(DatabaseEnd from) {
+            shared = from.shared;
+            learners = from.learners;
+            alarms = from.alarms;
+            growing = from.growing;
+            lastWrite = from.lastWrite;
+            bytes = from.bytes;
+            clusterVersion = from.clusterVersion;
+            reproducible = from.reproducible;
+            members = from.members;
+        }
     }
 }

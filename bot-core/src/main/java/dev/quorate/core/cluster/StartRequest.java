@@ -65,17 +65,17 @@ public record StartRequest(
                 Pending.NOTHING);
     }
 
-    /// The same for whoever has no plan. Without a member list, the endpoints stand for the voters.
+    /// The same for whoever has no plan.
     public static StartRequest toRejoin(Address host, ClusterState seen) {
         if (seen.health() instanceof ClusterHealth.Clear health) {
             return toRejoin(host, health.id(), health.voters().size());
         }
-        var listed = (int) seen.lastMemberList().stream().filter(Member::voter).count();
+
         return new StartRequest(
                 host,
                 Kind.REJOIN,
                 seen.lineage().current(),
-                listed > 0 ? listed : seen.endpoints().size(),
+                seen.voterHosts().size(),
                 Set.of(),
                 Long.MAX_VALUE,
                 Optional.empty(),

@@ -41,8 +41,11 @@ public record StartSafety(ClusterState seen, StartRequest start) {
 
     private Optional<StartVerdict> objection(DataDirectory data) {
         if (data.wal().isEmpty()) {
-            return data.hasProxy() || (start.kind() == Kind.NEW_MEMBER && !hasVoted())
-                    ? Optional.empty()
+            if (data.hasProxy()) {
+                return Optional.empty();
+            }
+            return start.kind() == Kind.NEW_MEMBER && !hasVoted()
+                    ? unlisted()
                     : forgetful(data.path() + " on " + host() + " holds no data of any member.");
         }
         var log = data.wal().get();
@@ -66,6 +69,36 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         return seen.health() instanceof ClusterHealth.Clear health
                 && health.voters().stream()
                         .anyMatch(member -> member.isAt(host()) && member.started() && !health.healthy(member));
+    }
+
+    /// A new member takes its id from whichever peer answers first. Without a quorum that may be a peer with old data,
+    /// in whose list the host is still a voter.
+    private Optional<StartVerdict> unlisted() {
+        if (!(seen.health() instanceof ClusterHealth.NoQuorum)) {
+            return Optional.empty();
+        }
+        var isExpected = !seen.answered().isEmpty()
+                && seen.answered().stream().allMatch(this::expectsNewMember)
+                && seen.addresses().stream()
+                        .filter(other -> !other.equals(host())
+                                && seen.unit(other)
+                                        .filter(unit -> !unit.stopped())
+                                        .isPresent())
+                        .filter(other ->
+                                seen.host(other).flatMap(Lineage::logOn).isPresent())
+                        .allMatch(other -> seen.answered().stream()
+                                .anyMatch(view -> view.endpoint().address().equals(other)));
+        return isExpected
+                ? Optional.empty()
+                : Optional.of(new StartVerdict.Unknown(
+                        "The cluster has no quorum, and I cannot see that all running members expect " + host()
+                                + " as a new member. It could take the place of an earlier voter, without its data.",
+                        "Bring back the quorum first. Ask `diagnose`."));
+    }
+
+    private boolean expectsNewMember(EndpointView.Answered view) {
+        return view.reading() instanceof EndpointView.NotCurrent(_, var listed)
+                && listed.stream().anyMatch(member -> member.isAt(host()) && (member.learner() || !member.started()));
     }
 
     private Optional<StartVerdict> identity(HostView.WalIdentity log) {

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// Reads the database file of etcd 3.4 to 3.7.
 ///
@@ -62,7 +61,7 @@ public final class EtcdDatabase {
                             Math.max(newest, compacted),
                             number(meta, "consistent_index"),
                             last.isPresent() ? change(last.get(), newest, recent(keys)) : Optional.empty())
-                    .with(learners(bolt))
+                    .withMembers(membersIfIntact(bolt))
                     .alarmed(alarms(bolt))
                     .withSize(bolt.allocatedBytes())
                     .withClusterVersion(versionIfIntact(bolt)));
@@ -109,17 +108,11 @@ public final class EtcdDatabase {
         return number == 1 ? Alarm.Kind.NOSPACE : number == 2 ? Alarm.Kind.CORRUPT : Alarm.Kind.UNKNOWN;
     }
 
-    /// Returns the learners; none if the member list is missing or damaged.
-    private static Set<MemberId> learners(BoltFile bolt) throws IOException {
+    private static List<StoredMembers.One> membersIfIntact(BoltFile bolt) throws IOException {
         try {
-            return members(bolt) instanceof StoredMembers.Listed(var listed)
-                    ? listed.stream()
-                            .filter(StoredMembers.One::learner)
-                            .map(StoredMembers.One::id)
-                            .collect(Collectors.toSet())
-                    : Set.of();
+            return members(bolt) instanceof StoredMembers.Listed(var listed) ? listed : List.of();
         } catch (Damage _) {
-            return Set.of();
+            return List.of();
         }
     }
 

@@ -9,10 +9,12 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -64,12 +66,13 @@ record NextVersion(ClusterState seen, StartRequest start) {
                                 || seen.unit(host).filter(UnitFacts::stopped).isPresent());
     }
 
-    /// Returns the hosts of the other members. Without a member list, the endpoints stand for them.
+    /// Returns the hosts of the other members. A learner counts where a quorum lists it, or while it answers.
     private Stream<Address> others() {
-        var members = seen.health() instanceof ClusterHealth.Clear health ? health.members() : seen.lastMemberList();
+        var voters = seen.voterHosts();
+        var members = seen.health() instanceof ClusterHealth.Clear health ? health.members() : List.<Member>of();
         return seen.endpoints().stream()
-                .filter(view -> members.isEmpty()
-                        || view instanceof EndpointView.Answered
+                .filter(view -> view instanceof EndpointView.Answered
+                        || voters.contains(view.endpoint().address())
                         || members.stream()
                                 .anyMatch(member -> member.isAt(view.endpoint().address())))
                 .map(view -> view.endpoint().address())

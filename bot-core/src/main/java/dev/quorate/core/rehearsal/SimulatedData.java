@@ -11,13 +11,13 @@ import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.StoredChange;
+import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One `member` directory: whose it is, and all that this member knows of its cluster. Every entry of its log is
@@ -171,7 +171,12 @@ final class SimulatedData {
     DatabaseEnd database() {
         var last = Optional.of(newest).filter(change -> change.revision > 1);
         return new DatabaseEnd(revision, index, last.map(SimulatedChange::stored))
-                .with(members.stream().filter(Member::learner).map(Member::id).collect(Collectors.toSet()))
+                .withMembers(members.stream()
+                        .map(one -> new StoredMembers.One(
+                                one.id(),
+                                one.learner(),
+                                one.peerUrls().getFirst().toString()))
+                        .toList())
                 .alarmed(alarms)
                 .withClusterVersion(clusterVersion)
                 .logged(last.map(change -> change.entry).filter(entry -> entry.index() > 0));

@@ -183,7 +183,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
     /// A running member with data keeps those without from founding a cluster, so it is stopped after them.
     private List<EtcdHost> emptyFirst(List<EtcdHost> places) {
         var withData = cluster.survivors().stream()
-                .filter(one -> !one.isEmpty() && one.place().unit().running())
+                .filter(one -> !one.isEmpty() && !one.place().unit().stopped())
                 .map(one -> one.place().address())
                 .toList();
         return places.stream()
@@ -193,9 +193,10 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
 
     /// Whether the chosen member may be what keeps the others from serving less data. They cannot follow its log, or it
     /// tells those without data that their ids are taken. If it were stopped first, they could form a majority.
+    /// A crash loop counts, because it answers between its exits.
     private boolean blocksTheOthers() {
         return cluster.seen().health() instanceof ClusterHealth.NoQuorum
-                && chosen.place().unit().running()
+                && !chosen.place().unit().stopped()
                 && others().stream().anyMatch(place -> !place.unit().stopped());
     }
 

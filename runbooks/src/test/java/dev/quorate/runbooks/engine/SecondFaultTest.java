@@ -224,9 +224,7 @@ class SecondFaultTest {
     void a_survivor_whose_data_went_back_after_its_backup_does_not_start_alone() throws InterruptedException {
         machines.copyDisks();
         write();
-        bot.cluster.kill(1);
-        machines.emptyDisk(2);
-        machines.emptyDisk(3);
+        leaveOnlyTheFirst();
         bot.interceptor.before("WriteDropIn", () -> machines.putOldDiskBack(1));
 
         assertThat(runs("recover cluster from 10.0.1.1", RunState.NEEDS_PERSON)).contains("has gone back to");
@@ -234,5 +232,35 @@ class SecondFaultTest {
         runs("recover cluster from 10.0.1.1", RunState.DONE);
 
         servesAllWrites();
+    }
+
+    private void leaveOnlyTheFirst() {
+        bot.cluster.kill(1);
+        machines.emptyDisk(2);
+        machines.emptyDisk(3);
+    }
+
+    /// In the member list of the emptied host, 10.0.1.3 is still a voter.
+    @Test
+    void a_new_member_does_not_take_its_id_from_a_peer_that_came_back_empty() throws InterruptedException {
+        leaveOnlyTheFirst();
+        bot.interceptor.before("Add", () -> bot.interceptor.before("Add", () -> bot.stops("alice")));
+        runs("recover cluster from 10.0.1.1", RunState.STOPPED);
+        bot.cluster.kill(2);
+        bot.cluster.wipe(1);
+
+        assertThat(orders("resume", RunState.NEEDS_PERSON)).contains("It could take the place of an earlier voter");
+
+        assertThat(machines.served()).isEmpty();
+    }
+
+    @Test
+    void a_lone_member_ends_an_upgrade_whatever_other_endpoints_are_configured() throws InterruptedException {
+        runs("remove member 10.0.1.3", RunState.DONE);
+        runs("remove member 10.0.1.2", RunState.DONE);
+        bot.cluster.kill(1);
+        bot.cluster.install(1, NEW);
+
+        assertThat(preview("start member 10.0.1.1").finishesUpgrade()).isTrue();
     }
 }

@@ -314,6 +314,21 @@ class FurthestCopyTest {
                 .startsWith("10.0.1.3", "10.0.1.4", "10.0.1.5", "10.0.1.2", "10.0.1.1");
     }
 
+    @Test
+    void a_survivor_in_a_crash_loop_is_stopped_after_them_too() {
+        var scene = SceneFactory.OLD.of(3);
+        for (var number = 1; number <= 3; number++) {
+            scene.silent(number).host(number, SceneHost::crashLoops);
+        }
+        scene.host(2, SceneHost::wiped).host(3, SceneHost::wiped);
+
+        assertThat(asking("10.0.1.1", scene)
+                        .plan()
+                        .actions(Action.Fence.class)
+                        .map(fence -> fence.host().value()))
+                .startsWith("10.0.1.2", "10.0.1.3", "10.0.1.1");
+    }
+
     /// While the survivor runs, it tells the others that their ids are taken. Without it they found an empty cluster.
     @Test
     void a_running_survivor_is_stopped_after_the_members_that_restart_without_data() {
