@@ -3,6 +3,8 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.DatabaseEnd;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.Generation;
@@ -71,14 +73,31 @@ record NextQuota(ExaminedHost host, UnitFacts unit) {
     }
 
     private Optional<Database> databaseOn(Address source) {
-        var raised = host.quorum().map(ClusterHealth.Clear::alarms);
         return answer(source)
-                .map(view -> new Database(view.status().dbBytes(), raised.orElse(List.of())))
-                .or(() -> host.seen()
-                        .facts(source)
-                        .flatMap(HostView.Facts::data)
-                        .flatMap(DataDirectory::database)
-                        .map(stored -> new Database(stored.bytes(), raised.orElse(stored.alarms()))));
+                .map(view -> view.status().dbBytes())
+                .or(() -> stored(source).map(DatabaseEnd::bytes))
+                .map(bytes -> new Database(bytes, alarms()));
+    }
+
+    /// Without a quorum, the furthest copy tells the alarms, since a member that was down has missed their end. Where
+    /// that copy is in use and was not read, the member's own alarms count if it is as full.
+    private List<Alarm> alarms() {
+        var seen = host.seen();
+        var furthest = Copy.furthestFirst(seen.addresses(), other -> Copy.on(other, seen))
+                .getFirst();
+        var isAsFull = answer(furthest)
+                .filter(view -> view.status().dbBytes() >= unit.quota())
+                .isPresent();
+        return host.quorum()
+                .map(ClusterHealth.Clear::alarms)
+                .or(() -> stored(furthest)
+                        .or(() -> stored(host.address()).filter(_ -> isAsFull))
+                        .map(DatabaseEnd::alarms))
+                .orElse(List.of());
+    }
+
+    private Optional<DatabaseEnd> stored(Address source) {
+        return host.seen().facts(source).flatMap(HostView.Facts::data).flatMap(DataDirectory::database);
     }
 
     private Optional<EndpointView.Answered> answer(Address source) {

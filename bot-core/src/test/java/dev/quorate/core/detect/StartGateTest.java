@@ -152,6 +152,18 @@ class StartGateTest {
     }
 
     @Test
+    void without_a_quorum_the_furthest_copy_tells_whether_the_alarm_is_still_raised() {
+        Consumer<SceneHost> isFull = host -> host.database = host.database.map(
+                stored -> stored.withSize(3L << 30).alarmed(List.of(new Alarm(Scene.id(1), Alarm.Kind.NOSPACE))));
+
+        assertThat(refusal(withoutQuorum(stoppedAt(91), stoppedAt(91)).host(1, isFull)))
+                .contains("would stop all writes");
+        assertThat(verdict(withoutQuorum(stoppedAt(91).andThen(isFull), stoppedAt(41))
+                        .host(1, isFull)))
+                .isEqualTo(new StartVerdict.Safe());
+    }
+
+    @Test
     void a_forgotten_force_new_cluster_is_refused() {
         assertThat(refusal(besideQuorum().host(1, host -> host.environment.put("ETCD_FORCE_NEW_CLUSTER", "true"))))
                 .contains("would throw every other member out");
