@@ -164,7 +164,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 .count();
         return read.stream()
                 .filter(voter -> voter.votes() && voter.forgot())
-                .filter(_ -> !unread.isEmpty() && isMajority(start.voters() - witnesses))
+                .filter(_ -> !unread.isEmpty() && isMajority(voters() - witnesses))
                 .findFirst()
                 .flatMap(forgetful -> unsafe(
                         forgetful.host() + " would vote with "
@@ -333,7 +333,12 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     }
 
     private boolean isMajority(long votes) {
-        return 2 * votes > start.voters();
+        return 2 * votes > voters();
+    }
+
+    /// A plan that was made without a member list has counted the endpoints, and some of those may be former members.
+    private int voters() {
+        return Math.min(start.voters(), seen.voterHosts().size());
     }
 
     private Optional<DataDirectory> data(Address host) {

@@ -13,10 +13,12 @@ import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.StartRequest;
 import dev.quorate.core.cluster.StartVerdict;
+import dev.quorate.core.cluster.StoredMembers;
 import dev.quorate.core.cluster.Version;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// The gate's three questions, each for a start of 10.0.1.1.
@@ -99,6 +101,26 @@ class StartGateTest {
     void a_stale_member_does_not_start_beside_an_empty_one() {
         assertThat(refusal(withoutQuorum(StartGateTest::runsEmpty, stoppedAt(91))))
                 .endsWith("ask `recover cluster from 10.0.1.3`.");
+    }
+
+    @Test
+    void the_endpoints_of_former_members_do_not_raise_the_majority() {
+        var voters = IntStream.rangeClosed(1, 3)
+                .mapToObj(number -> new StoredMembers.One(
+                        Scene.id(number), false, Scene.peer(number).toString()))
+                .toList();
+        var scene = Scene.of(5);
+        IntStream.rangeClosed(1, 5).forEach(number -> scene.silent(number).host(number, stoppedAt(41)));
+        var seen = scene.host(2, StartGateTest::restartsWithoutData)
+                .host(
+                        3,
+                        stoppedAt(91)
+                                .andThen(host ->
+                                        host.database = host.database.map(stored -> stored.withMembers(voters))))
+                .state();
+
+        assertThat(StartGate.verdict(StartRequest.toRejoin(Scene.address(1), Scene.CLUSTER, 5), seen))
+                .isInstanceOf(StartVerdict.Unsafe.class);
     }
 
     @Test
