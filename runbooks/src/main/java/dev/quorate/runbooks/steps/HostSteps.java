@@ -92,9 +92,7 @@ public final class HostSteps {
                 place.host().facts().data().flatMap(HostView.DataDirectory::wal).isPresent();
         return place.comesBack() || place.isParked()
                 ? new Undo.By(
-                        hasLog
-                                ? "start etcd on " + at + " again, if that is safe"
-                                : "start etcd on " + at + " again",
+                        hasLog ? "start etcd on " + at + " again, if that is safe" : "start etcd on " + at + " again",
                         List.of(new Action.UnmaskAndStart(at, unit)),
                         new HostCheck.Unmasked(at, unit))
                 : leaveStopped(place);
