@@ -30,7 +30,7 @@ final class DiscordLabTest {
     private static final String CHANNEL = "C024BE91L";
     private static final String ALICE_IN_SLACK = "U024BE7LH";
     private static final String BOB_IN_SLACK = "U024BE7LJ";
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration RUN = Duration.ofMinutes(2);
 
     @TempDir

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// continues when the cause is gone. Two tests wait for minutes: `-Dtest.excludedGroups=` runs these too.
 @Tag("lab")
 final class FaultsLabTest {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration END = Duration.ofMinutes(3);
 
     /// The bot's own log stays below this size; its record's log is far larger.

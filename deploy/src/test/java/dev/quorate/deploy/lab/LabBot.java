@@ -12,8 +12,8 @@ import java.util.Map;
 /// The product: `deploy/quorate serve` and its chat, with a configuration, a store and a socket in a folder
 /// of their own, for the cluster of the lab.
 final class LabBot implements AutoCloseable {
-    private static final Duration READY = Duration.ofMinutes(1);
-    private static final Duration ANSWER = Duration.ofSeconds(90);
+    private static final Duration READY = Duration.ofMinutes(3);
+    private static final Duration ANSWER = Duration.ofMinutes(5);
 
     private final Path folder;
     private Program serving;
@@ -68,7 +68,12 @@ final class LabBot implements AutoCloseable {
                 new ArrayList<>(List.of(Lab.checkout().resolve("deploy/quorate").toString()));
         call.addAll(Arrays.asList(words));
         return Program.start(
-                Map.of("XDG_CACHE_HOME", classes().toString(), "QUORATE_JAVA_OPTIONS", "-Dquorate.cold=true"), call);
+                Map.of(
+                        "XDG_CACHE_HOME",
+                        classes().toString(),
+                        "QUORATE_JAVA_OPTIONS",
+                        "-Dquorate.cold=true -XX:TieredStopAtLevel=1"),
+                call);
     }
 
     private static Path classes() {

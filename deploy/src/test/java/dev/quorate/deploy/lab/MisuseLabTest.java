@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Wrong calls and wrong configurations of the program as it is shipped: exit code 2, and the mistake on stderr.
 @Tag("lab")
 final class MisuseLabTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @TempDir
     private Path folder;

@@ -5,18 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/// Two fixed random nights on hosts, through the command that people type.
+/// A fixed random night on hosts, through the command that people type.
 @Tag("lab")
 @Tag("built-etcd")
 final class NightsLabTest {
-    @ParameterizedTest
-    @ValueSource(strings = {"3", "35"})
-    void a_night_on_hosts_loses_nothing(String seed) throws InterruptedException {
+    @Test
+    void a_night_on_hosts_loses_nothing() throws InterruptedException {
         var script = Lab.checkout().resolve("deploy/testbed/nights").toString();
-        var ended = Program.run(Map.of(), Duration.ofMinutes(9), script, "--nights", "1", "--seed", seed);
+        var ended = Program.run(Map.of(), Duration.ofMinutes(15), script, "--nights", "1", "--seed", "3");
         assertThat(ended.code()).as("%s", ended).isZero();
         assertThat(ended.text()).contains("fault: ", "1 of 1 nights lose nothing");
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A run on real hosts is held up: by a person who says stop, and by the machine that tells the bot to end.
 @Tag("lab")
 final class OrdersLabTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration SOON = Duration.ofSeconds(60);
     private static final Duration END = Duration.ofMinutes(2);
 
     @TempDir

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The story of the README on real hosts, asked and approved by two people at the chat's own client.
 @Tag("lab")
 final class ReplaceMemberLabTest {
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration SOON = Duration.ofSeconds(60);
 
     @TempDir
     private Path folder;

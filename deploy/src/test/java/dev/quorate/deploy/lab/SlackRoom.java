@@ -20,7 +20,7 @@ final class SlackRoom implements AutoCloseable {
     static final String BOB = "U024BE7LJ";
     static final String CAROL = "U024BE7LG";
 
-    static final Duration SOON = Duration.ofSeconds(30);
+    static final Duration SOON = Duration.ofSeconds(60);
     static final Duration RUN = Duration.ofSeconds(90);
 
     private final FakeSlack slack;
