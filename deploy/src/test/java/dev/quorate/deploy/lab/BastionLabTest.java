@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three members with TLS behind a bastion on host 4. The bot's packets to their SSH and client ports are dropped.
 @Tag("lab")
 final class BastionLabTest {
-    private static final Duration SOON = Duration.ofSeconds(120);
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     @TempDir
     private Path folder;
