@@ -12,14 +12,17 @@ import okhttp3.Request;
 import okhttp3.Response;
 import org.jspecify.annotations.Nullable;
 
-/// HTTP to Discord with a timeout on every wait and no automatic retries. Distinguishes a call that was never sent
-/// from one that broke off in flight.
+/// HTTP to Discord with a timeout on every wait. Only reads are retried automatically. Distinguishes a call that was
+/// never sent from one that broke off in flight.
 public final class DiscordHttp {
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration READ = Duration.ofSeconds(15);
     private static final Duration CALL = Duration.ofSeconds(30);
 
     private final OkHttpClient http;
+
+    /// OkHttp does not test an idle connection before a GET, so the first one after Discord has closed it fails.
+    private final OkHttpClient reads;
 
     DiscordHttp(Network network, Breaker breaker) {
         Set<okhttp3.Call> underWay = ConcurrentHashMap.newKeySet();
@@ -38,6 +41,7 @@ public final class DiscordHttp {
                     return chain.proceed(chain.request());
                 })
                 .build();
+        reads = http.newBuilder().retryOnConnectionFailure(true).build();
     }
 
     /// Begins a client that takes the network's proxy and authorities.
@@ -61,7 +65,7 @@ public final class DiscordHttp {
     }
 
     Response send(Request request) throws IOException {
-        return http.newCall(request).execute();
+        return (request.method().equals("GET") ? reads : http).newCall(request).execute();
     }
 
     void close() {

@@ -13,6 +13,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
+import com.github.tomakehurst.wiremock.stubbing.Scenario;
 import dev.quorate.core.network.Network;
 import dev.quorate.core.rehearsal.SettableClock;
 import java.time.Duration;
@@ -58,6 +59,22 @@ final class RestTest {
         server.verify(anyRequestedFor(anyUrl())
                 .withHeader("Authorization", equalTo("Bot " + SECRET))
                 .withHeader("User-Agent", WireMock.matching("DiscordBot \\(https://\\S+, \\S+\\)")));
+    }
+
+    @Test
+    void only_a_read_is_sent_again_when_its_kept_connection_turns_out_closed() {
+        var read = Call.get("channels/{}", "42");
+        answers(okJson("{}"));
+        rest.call(read);
+        server.stubFor(any(anyUrl())
+                .inScenario("closed")
+                .whenScenarioStateIs(Scenario.STARTED)
+                .willSetStateTo("reconnected")
+                .willReturn(aResponse().withFault(Fault.EMPTY_RESPONSE)));
+
+        assertThat(rest.call(read)).isInstanceOf(Reply.Done.class);
+        server.resetScenarios();
+        assertThat(rest.call(POST)).isInstanceOf(Reply.Unknown.class);
     }
 
     @Test
