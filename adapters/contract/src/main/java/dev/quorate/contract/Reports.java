@@ -1,6 +1,7 @@
 package dev.quorate.contract;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -28,7 +29,7 @@ public final class Reports {
                 .meaning("Its data is intact.")
                 .curedBy(
                         new Cure.ByHand("Free space there.", "journalctl --vacuum-size=1G"),
-                        new Cure.Command("Then start etcd.", "start member 10.0.1.2"));
+                        new Cure.Command("Then start etcd.", BotCommand.start(new Address("10.0.1.2"))));
         var rows = new ArrayList<>(List.of(Report.Row.headline("prod-eu is degraded."), Report.Row.GAP));
         rows.addAll(FindingText.whole(finding));
         rows.add(Report.Row.columns("DOWN  10.0.1.2  " + logged));

@@ -74,16 +74,15 @@ public sealed interface DataComparison {
                 return "Do not remove or replace any member yet. Save a snapshot of each with `etcdctl snapshot save`,"
                         + " and compare their keys. Keep the member that has what your clients need.";
             }
-            var cure = "`replace member " + odd.getFirst().where()
-                    + "`: it gets the data of the majority, and its own is set aside.";
+            var cure = BotCommand.replace(odd.getFirst().address())
+                    + ": it gets the data of the majority, and its own is set aside.";
             return furthest()
                     .filter(most -> odd.contains(most.members().getFirst()))
                     .map(most -> "First save what only " + most.where()
                             + " has, because those writes may have been acknowledged: run `etcdctl snapshot save`"
-                            + " against its endpoint. To go on from its data, stop etcd there and ask `recover cluster"
-                            + " from "
-                            + most.members().getFirst().where()
-                            + "`. Replace it only if you know that the majority is right.")
+                            + " against its endpoint. To go on from its data, stop etcd there and ask "
+                            + BotCommand.recover(most.members().getFirst().address())
+                            + ". Replace it only if you know that the majority is right.")
                     .orElse("Ask " + cure);
         }
 

@@ -153,7 +153,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
         if (started.isPresent()) {
             return Optional.of(new StartVerdict.Unknown(
                     "etcd is started on " + started.get() + ", and I cannot read how far its data goes.",
-                    "Ask again. If that stays so, ask `diagnose " + started.get() + "`."));
+                    "Ask again. If that stays so, ask " + BotCommand.diagnose(started.get()) + "."));
         }
         var witnesses = read.stream()
                 .filter(voter -> !voter.forgot()
@@ -170,7 +170,7 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                         forgetful.host() + " would vote with "
                                 + (forgetful.copy().extent().revision() <= 1 ? "empty" : "older") + " data, and "
                                 + unread.getFirst() + " may hold the newest.",
-                        "Stop etcd on " + forgetful.host() + ", then ask `start member " + start.host() + "`."));
+                        "Stop etcd on " + forgetful.host() + ", then ask " + BotCommand.start(start.host()) + "."));
     }
 
     /// Members that began empty may have written more since than this host ever had.
@@ -231,7 +231,8 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
                 .findFirst()
                 .flatMap(further -> unsafe(
                         further.words() + ", but " + own.words() + doubt,
-                        "Ask `start member " + further.host() + "` first, and then `start member " + own.host() + "`."))
+                        "Ask " + BotCommand.start(further.host()) + " first, and then " + BotCommand.start(own.host())
+                                + "."))
                 .or(() -> seen.before()
                         .filter(then -> isMissed.test(Copy.of(then, seen.lineage())))
                         .flatMap(then -> unsafe(

@@ -132,8 +132,8 @@ public final class Guard {
                 .map(down -> new Objection(
                         reason,
                         why,
-                        "Bring " + down.where() + " back first, then ask again. To see why it is down, ask `diagnose "
-                                + down.where() + "`."))
+                        "Bring " + down.where() + " back first, then ask again. To see why it is down, ask "
+                                + BotCommand.diagnose(down.address()) + "."))
                 .orElseGet(() -> new Objection(reason, why));
     }
 
@@ -181,7 +181,7 @@ public final class Guard {
                                         ? "the whole cluster"
                                         : "member " + alarm.member().hex()) + ".",
                         alarm.kind() == Alarm.Kind.NOSPACE
-                                ? "Ask `free space` first. Then ask again."
+                                ? "Ask " + BotCommand.FREE_SPACE + " first. Then ask again."
                                 : whoIsRight(now)));
     }
 
@@ -202,8 +202,8 @@ public final class Guard {
         return now.voters().stream()
                 .filter(member -> now.isOutsideMajority(member.id()))
                 .findFirst()
-                .map(odd -> odd.where() + " is not part of the majority that holds the same data. Ask `replace member "
-                        + odd.where() + "`, then ask again.")
+                .map(odd -> odd.where() + " is not part of the majority that holds the same data. Ask "
+                        + BotCommand.replace(odd.address()) + ", then ask again.")
                 .orElse("All voters hold the same data now. Run `etcdctl alarm disarm`, then ask again.");
     }
 
@@ -263,7 +263,7 @@ public final class Guard {
     }
 
     private static String takeOut(Member member) {
-        return "If nobody is adding it right now, ask `remove member " + member.id() + "`. Then ask again.";
+        return "If nobody is adding it right now, ask " + BotCommand.remove(member.id()) + ". Then ask again.";
     }
 
     private static Optional<Objection> secondAdd(Change.Guarded change, ClusterHealth.Clear now) {

@@ -75,18 +75,16 @@ public record KeptCopies(ClusterState seen) {
         var warnings = new ArrayList<String>();
         snapshotsAheadOf(kept)
                 .forEach(snapshot -> warnings.add(start + "the snapshot of " + Copies.time(snapshot.at(), seen)
-                        + " has " + words(Copy.of(snapshot, seen.lineage()), kept) + ". `restore cluster from "
-                        + snapshot.fileName()
-                        + "` may lose less."));
+                        + " has " + words(Copy.of(snapshot, seen.lineage()), kept) + ". " + BotCommand.restore(snapshot)
+                        + " may lose less."));
         Copy.furthestFirst(seen.aside(), copy -> Optional.of(Copy.of(copy, seen.lineage()))).stream()
                 .filter(copy -> Copy.of(copy, seen.lineage()).isAheadOf(kept))
                 .findFirst()
                 .ifPresent(copy -> warnings.add(start + copy.path() + " on " + copy.host() + " has "
                         + words(Copy.of(copy, seen.lineage()), kept)
                         + ". To go on from that instead, stop etcd on every host and rename each `member`"
-                        + " directory that is there. Then rename that copy to `member`, and ask `recover"
-                        + " cluster from "
-                        + copy.host() + "`."));
+                        + " directory that is there. Then rename that copy to `member`, and ask "
+                        + BotCommand.recover(copy.host()) + "."));
         seen.before()
                 .filter(then -> Copy.of(then, seen.lineage()).isAheadOf(kept))
                 .ifPresent(then -> warnings.add(start + "I saw " + words(Copy.of(then, seen.lineage()), kept) + " at "

@@ -42,6 +42,11 @@ public record Member(MemberId id, String name, List<Url> peerUrls, List<Url> cli
         return peerUrls.isEmpty() ? id.hex() : peerUrls.getFirst().host();
     }
 
+    /// Its host, as a command names it.
+    public Address address() {
+        return new Address(where());
+    }
+
     /// Like `where`, and with the client port where members may share the host.
     public String endpoint() {
         return clientUrls.stream()

@@ -106,14 +106,15 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             return unsafe(
                     "The data on " + host() + " belongs to cluster " + log.cluster() + ", not to "
                             + start.cluster().get() + ".",
-                    "Keep etcd stopped there, delete nothing, and ask `diagnose " + host() + "`.");
+                    "Keep etcd stopped there, delete nothing, and ask " + BotCommand.diagnose(host()) + ".");
         }
         var listed = start.kind() == Kind.ALONE ? List.<Member>of() : members();
         if (!listed.isEmpty() && listed.stream().noneMatch(member -> member.id().equals(log.member()))) {
             return unsafe(
                     "The data on " + host() + " belongs to member " + log.member()
                             + ", which is not in the member list.",
-                    "A removed member cannot return. Keep etcd stopped there, and ask `diagnose " + host() + "`.");
+                    "A removed member cannot return. Keep etcd stopped there, and ask " + BotCommand.diagnose(host())
+                            + ".");
         }
         return new Electorate(seen, start, log.cluster())
                 .startedWith(log)
@@ -163,7 +164,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                 unsafe(
                         "I cannot tell whether the cluster has all data of " + host()
                                 + ": it has compacted that revision.",
-                        "Keep etcd stopped there. `preview replace member " + host() + "` says how to find out.");
+                        "Keep etcd stopped there. " + BotCommand.diagnose(host()) + " says how to find out.");
             case Copies.Ruined _, Copies.Unread _ -> unread();
         };
     }
@@ -187,9 +188,11 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     private Optional<StartVerdict> forgetful(String why) {
         return unsafe(
                 why + " The member would vote without knowing what it has acknowledged.",
-                "Keep etcd stopped there, and ask `"
-                        + (seen.health() instanceof ClusterHealth.Clear ? "replace member " + host() : "diagnose")
-                        + "`.");
+                "Keep etcd stopped there, and ask "
+                        + (seen.health() instanceof ClusterHealth.Clear
+                                ? BotCommand.replace(host())
+                                : BotCommand.DIAGNOSE)
+                        + ".");
     }
 
     private Optional<StartVerdict> unread() {
@@ -199,11 +202,11 @@ public record StartSafety(ClusterState seen, StartRequest start) {
     static Optional<StartVerdict> unread(Address host) {
         return Optional.of(new StartVerdict.Unknown(
                 "I cannot read how far the data on " + host + " goes.",
-                "Ask again. If that stays so, ask `diagnose " + host + "`."));
+                "Ask again. If that stays so, ask " + BotCommand.diagnose(host) + "."));
     }
 
     static Optional<StartVerdict> recoverFrom(Address source, Address stopped, String why) {
-        return unsafe(why, "Keep etcd stopped on " + stopped + ", and ask `recover cluster from " + source + "`.");
+        return unsafe(why, "Keep etcd stopped on " + stopped + ", and ask " + BotCommand.recover(source) + ".");
     }
 
     static Optional<StartVerdict> unsafe(String why, String instead) {

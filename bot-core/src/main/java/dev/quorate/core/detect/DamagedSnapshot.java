@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Proof;
@@ -46,7 +47,7 @@ final class DamagedSnapshot implements Detector {
                         .orElse("I have no usable one."))
                 .curedBy(
                         seen.health() instanceof ClusterHealth.Clear
-                                ? new Cure.Command("Check my disk, then:", "save snapshot")
+                                ? new Cure.Command("Check my disk, then:", BotCommand.SAVE_SNAPSHOT)
                                 : new Cure.ByHand("Check my disk."));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.DataComparison;
@@ -11,6 +12,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
 import java.time.Duration;
 import java.util.Optional;
+
 /// Says what the loss of one member's data means, and what helps. That depends on who else still has the data.
 
 record DataCures(ExaminedHost host) {
@@ -44,7 +46,7 @@ record DataCures(ExaminedHost host) {
                 : finding.meaning("The healthy members have the cluster's data, so a replacement loses nothing.")
                         .curedBy(new Cure.Command(
                                 "Replace the member. It gets its data from the others.",
-                                "replace member " + host.address()));
+                                BotCommand.replace(host.address())));
     }
 
     /// Whether a recovery or a restore is needed depends on all members, so [LostQuorum] says that.

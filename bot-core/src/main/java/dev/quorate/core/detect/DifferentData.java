@@ -2,6 +2,7 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
@@ -15,6 +16,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.stream.Collectors;
+
 /// Healthy voters disagree about the data, or etcd says so with its CORRUPT alarm.
 
 final class DifferentData implements Detector {
@@ -80,7 +82,7 @@ final class DifferentData implements Detector {
                         + different.instead())
                 : new Cure.Command(
                         "Give it the data of the majority. Its own is set aside:",
-                        "replace member " + odd.getFirst().where());
+                        BotCommand.replace(odd.getFirst().address()));
     }
 
     private static Finding alarm(ClusterState seen, ClusterHealth.Clear clear, DataComparison comparison) {
@@ -100,6 +102,6 @@ final class DifferentData implements Detector {
                         .curedBy(new Cure.ByHand("Clear the alarm, on the host of any member:", "etcdctl alarm disarm"))
                 : finding.meaning("etcd refuses writes. I could not compare the members' data, so leave the alarm"
                                 + " raised.")
-                        .curedBy(new Cure.Command("Have the data compared again:", "health"));
+                        .curedBy(new Cure.Command("Have the data compared again:", BotCommand.HEALTH));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
@@ -48,8 +49,8 @@ final class EvenVoters implements Detector {
                 .curedBy(Spares.in(seen).stream()
                         .flatMap(host ->
                                 seen.unit(host).map(HostView.UnitFacts::memberName).filter(Address::isValid).stream()
-                                        .<Cure>map(name ->
-                                                new Cure.Command("Add a voter:", "add member " + name + " at " + host)))
+                                        .<Cure>map(
+                                                name -> new Cure.Command("Add a voter:", BotCommand.add(name, host))))
                         .findFirst()
                         .orElseGet(() -> new Cure.ByHand("Prepare another host, and ask `add member`."))));
     }

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
@@ -12,6 +13,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.stream.Collectors;
+
 /// Most configured endpoints are no members, as after a recovery that was aborted half way.
 
 final class FewMembers implements Detector {
@@ -49,8 +51,7 @@ final class FewMembers implements Detector {
                 .flatMap(host ->
                         host.unit().flatMap(unit -> unit.setting("ETCD_NAME")).filter(Address::isValid).stream()
                                 .<Cure>map(name -> new Cure.Command(
-                                        "Bring the others back, one at a time:",
-                                        "add member " + name + " at " + host.address())))
+                                        "Bring the others back, one at a time:", BotCommand.add(name, host.address()))))
                 .findFirst()
                 .orElseGet(() ->
                         new Cure.ByHand("Bring the others back with `add member`, or take them out of `endpoints` in my"

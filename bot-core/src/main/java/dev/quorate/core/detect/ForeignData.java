@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
@@ -14,6 +15,7 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// The data on a host is not that of a present member: it is of a removed one, or of another cluster.
 
 final class ForeignData implements HostCause {
@@ -122,8 +124,6 @@ final class ForeignData implements HostCause {
                         "On " + host.address() + ", stop etcd and set that data aside. This deletes nothing.",
                         unit.stopCommand(),
                         place.moveAside("removed")),
-                new Cure.Command(
-                        "If the host is to be a member again, add it.",
-                        "add member " + name + " at " + host.address()));
+                new Cure.Command("If the host is to be a member again, add it.", BotCommand.add(name, host.address())));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -54,7 +55,7 @@ final class ForgottenLearner implements Detector {
     private static Finding finding(Member learner, ClusterHealth.Clear clear, ClusterState seen) {
         var url = learner.peerUrls().getFirst();
         var at = url.address();
-        var remove = "remove member " + learner.id();
+        var remove = BotCommand.remove(learner.id());
         if (clear.health().get(learner.id()) instanceof ClusterHealth.Down(var why)) {
             return STUCK.on(
                             at,
@@ -72,7 +73,8 @@ final class ForgottenLearner implements Detector {
                     .meaning(MEANING)
                     .curedBy(
                             new Cure.Command(
-                                    "Look again in a minute. If the gap has not shrunk, read its log:", "logs " + at),
+                                    "Look again in a minute. If the gap has not shrunk, read its log:",
+                                    BotCommand.logs(at)),
                             new Cure.Command("If nobody needs it, remove it:", remove));
         }
         var finding = IN_SYNC.on(at, at + " is a learner with all data, and was never promoted.")
@@ -85,7 +87,7 @@ final class ForgottenLearner implements Detector {
                         .orElseGet(() -> new Cure.Command(
                                 "Give it its vote. That makes "
                                         + (clear.healthyVoters().size() + 1) + " healthy voters:",
-                                "promote member " + at)),
+                                BotCommand.promote(at))),
                 new Cure.Command("If nobody needs it, remove it instead:", remove));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -41,7 +42,7 @@ final class GoneHost {
                 spares.size() == gone.size() && areOthersUp
                         ? only + "`replace member " + String.join(",", gone) + " with " + String.join(",", spares)
                                 + "`."
-                        : only + "`remove member " + host + "`. Later, `add member` brings in a new host."));
+                        : only + BotCommand.remove(host) + ". Later, `add member` brings in a new host."));
     }
 
     private static boolean isGone(Member voter, ClusterHealth.Clear clear, ClusterState seen) {

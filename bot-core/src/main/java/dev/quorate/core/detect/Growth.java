@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+
 /// A database that keeps growing towards its quota. It takes the watch's history.
 
 final class Growth implements Detector {
@@ -106,7 +108,7 @@ final class Growth implements Detector {
                                 + Figures.bytes(trend.last().dbBytes()) + " in " + roughly(history) + ". Its quota is "
                                 + Figures.bytes(trend.quota()) + "."))
                 .meaning("At the quota etcd refuses all writes.")
-                .curedBy(new Cure.Command("See what fills it.", "space"));
+                .curedBy(new Cure.Command("See what fills it.", BotCommand.SPACE));
     }
 
     private static String roughly(Duration time) {

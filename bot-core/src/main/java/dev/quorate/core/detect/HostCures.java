@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.UnitFacts;
@@ -56,7 +57,7 @@ record HostCures(ExaminedHost host) {
     }
 
     Cure start(String words) {
-        return new Cure.Command(words, "start member " + host.address());
+        return new Cure.Command(words, BotCommand.start(host.address()));
     }
 
     /// Names the files that hold etcd's settings.

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Metric;
@@ -93,7 +94,7 @@ record Leadership(ClusterState seen) {
                         .orElse(SPAN)))
                 .<Cure>map(other -> new Cure.Command(
                         "Move the lead to a member that is well. Writes then no longer wait for " + ailing.host() + ".",
-                        "move leader to " + other.host()))
+                        BotCommand.moveLeader(other.host())))
                 .stream()
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
@@ -63,7 +64,7 @@ final class LeftoverEntry implements Detector {
                                 seen.at(),
                                 member.where() + " answers as member " + other.id() + ", not as " + member.id() + "."))
                         .curedBy(new Cure.Command(
-                                "Remove the old entry. The host is not touched:", "remove member " + member.id())));
+                                "Remove the old entry. The host is not touched:", BotCommand.remove(member.id()))));
     }
 
     private static Optional<Finding> cleaned(Member member, ClusterHealth.Clear clear, ClusterState seen) {
@@ -72,7 +73,7 @@ final class LeftoverEntry implements Detector {
         if (!isCleaned(at, seen) || units.isEmpty()) {
             return Optional.empty();
         }
-        var remove = "remove member " + at;
+        var remove = BotCommand.remove(at);
         return Optional.of(
                 units.stream().anyMatch(HostView.UnitFacts::isPod)
                         ? found(member, clear, "the node has no etcd any more, as after `kubeadm reset`")

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -121,7 +122,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                         .limit(1)
                         .map(view -> new Cure.Command(
                                 "Read what a member says:",
-                                "logs " + view.endpoint().address()))
+                                BotCommand.logs(view.endpoint().address())))
                         .toList());
     }
 
@@ -134,8 +135,8 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                         + " Their console tells which.")
                 .curedBy(
                         new Cure.ByHand("Bring back " + names(away) + " if you can. That loses nothing."),
-                        new Cure.ByHand("Only if they are gone for good, ask `recover cluster from " + furthest(others)
-                                + "`. Writes that never reached it will be lost."));
+                        new Cure.ByHand("Only if they are gone for good, ask " + BotCommand.recover(furthest(others))
+                                + ". Writes that never reached it will be lost."));
     }
 
     private Finding lost(List<Address> withoutData, List<Address> others, List<Address> away) {
@@ -150,7 +151,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                                     : " First bring back " + names(away) + " if you can, because it may have more."))
                     .curedBy(new Cure.Command(
                             "Rebuild the cluster from the furthest data that I could read:",
-                            "recover cluster from " + survivor));
+                            BotCommand.recover(survivor)));
         }
         if (!away.isEmpty()) {
             return finding.meaning(EFFECT)
@@ -165,7 +166,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                 .map(snapshot -> finding.meaning(EFFECT + " My newest snapshot is from " + Utc.day(snapshot.at())
                                 + ". Writes since then will be lost.")
                         .curedBy(new Cure.Command(
-                                "Restore it. The damaged data is set aside:", "restore cluster from latest")))
+                                "Restore it. The damaged data is set aside:", BotCommand.RESTORE_LATEST)))
                 .orElseGet(() -> finding.meaning(EFFECT + " I have no snapshot of this cluster.")
                         .curedBy(new Cure.ByHand(
                                 "Delete nothing. Restore a backup of your own with `etcdutl snapshot restore`.")));

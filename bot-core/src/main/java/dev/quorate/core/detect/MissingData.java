@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -71,7 +72,7 @@ final class MissingData implements Detector {
                             found.add(OUTDATED.on(host, host + " holds data from before a restore and cannot rejoin.")
                                     .curedBy(new Cure.Command(
                                             "Give it the restored data. Its old data is set aside:",
-                                            "replace member " + host))));
+                                            BotCommand.replace(host)))));
         }
         new KeptCopies(seen).stranded().forEach(clause -> found.add(STRANDED.inCluster("Note that " + clause + ".")));
         return found;
@@ -82,7 +83,7 @@ final class MissingData implements Detector {
                 .shownBy(Clue.read(copies.seen().at(), copies.words(host)))
                 .meaning("Clients read old or empty data. Keep etcd stopped on " + host
                         + ", and replace or remove no member.")
-                .curedBy(new Cure.Command("Rebuild the cluster from that data:", "recover cluster from " + host));
+                .curedBy(new Cure.Command("Rebuild the cluster from that data:", BotCommand.recover(host)));
     }
 
     private static Finding lost(Copies copies, Sighting then) {

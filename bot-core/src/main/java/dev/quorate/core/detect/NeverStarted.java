@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -71,14 +72,13 @@ final class NeverStarted implements Detector {
                         hasClientPort(member, seen)
                                 ? "Remove the entry. It has no data:"
                                 : "If nobody is starting it right now, remove the entry. It has no data:",
-                        "remove member " + member.id()));
+                        BotCommand.remove(member.id())));
         var isTaken = clear.members().stream().anyMatch(other -> !other.equals(member) && other.isAt(at));
         return finding.curedBy(seen
                 .unit(at)
                 .map(HostView.UnitFacts::memberName)
                 .filter(name -> Address.isValid(name) && !isTaken)
-                .map(name -> new Cure.Command(
-                        "Then add the host, if it is to be a member:", "add member " + name + " at " + at))
+                .map(name -> new Cure.Command("Then add the host, if it is to be a member:", BotCommand.add(name, at)))
                 .stream()
                 .toList());
     }
@@ -126,7 +126,7 @@ final class NeverStarted implements Detector {
                 .orElseThrow();
         return new Cure.Command(
                 "If it cannot be started, rebuild the cluster without it:",
-                "recover cluster from " + furthest.endpoint().address());
+                BotCommand.recover(furthest.endpoint().address()));
     }
 
     private static Finding found(Code code, Member member, ClusterState seen) {

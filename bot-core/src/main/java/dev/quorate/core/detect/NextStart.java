@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.EtcdCommand;
@@ -164,7 +165,7 @@ final class NextStart implements Detector {
                         .meaning("A crash or a reboot changes the version too.")
                         .curedBy(new Cure.Command(
                                 "Once that version is installed on all hosts, restart one member at a time.",
-                                "restart members")));
+                                BotCommand.RESTART_MEMBERS)));
     }
 
     private static Optional<Finding> unloaded(ExaminedHost host, UnitFacts unit) {

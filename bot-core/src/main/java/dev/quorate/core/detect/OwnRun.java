@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.finding.Clue;
@@ -13,6 +14,7 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import java.util.List;
 import java.util.Optional;
+
 /// A run of the bot's own has stopped half way, or is still at work.
 
 final class OwnRun implements Detector {
@@ -60,7 +62,7 @@ final class OwnRun implements Detector {
                 .meaning("`status` shows whether that plan is still open.")
                 .curedBy(new Cure.Command(
                         "If it is over, lift the mask. I compare the data before any start:",
-                        "start member " + host.address()));
+                        BotCommand.start(host.address())));
     }
 
     private static Optional<Finding> of(OpenRun run) {
@@ -73,12 +75,12 @@ final class OwnRun implements Detector {
             case STOPPED ->
                 Optional.of(standing(run, plan + " was stopped")
                         .curedBy(
-                                new Cure.Command("Let the plan finish.", "resume " + run.plan()),
+                                new Cure.Command("Let the plan finish.", BotCommand.resume(run)),
                                 abort(run, "Or undo the plan.")));
             case HALTED ->
                 Optional.of(standing(run, plan + " has halted")
                         .curedBy(
-                                new Cure.Command("Try that step again.", "retry " + run.plan()),
+                                new Cure.Command("Try that step again.", BotCommand.retry(run)),
                                 abort(run, "Or undo the plan.")));
             case STUCK ->
                 Optional.of(standing(run, plan + " has halted").curedBy(abort(run, "The plan cannot go on. End it.")));
@@ -96,6 +98,6 @@ final class OwnRun implements Detector {
     }
 
     private static Cure abort(OpenRun run, String words) {
-        return new Cure.Command(words, "abort " + run.plan());
+        return new Cure.Command(words, BotCommand.abort(run));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -159,6 +160,6 @@ final class PeerScheme implements Detector {
                                 ? List.of()
                                 : List.of("systemctl daemon-reload", "systemctl restart --no-block " + unit.name())))
                 .curedBy(new Cure.ByHand("To switch later, take one member at a time while all are healthy. Change its"
-                        + " listen and advertise peer URLs, restart it, and ask `fix peer url of " + host + "`."));
+                        + " listen and advertise peer URLs, restart it, and ask " + BotCommand.fixPeerUrl(host) + "."));
     }
 }

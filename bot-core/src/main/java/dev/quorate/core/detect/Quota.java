@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -49,8 +50,8 @@ final class Quota implements Detector {
             "None is needed, because etcd uses free pages again. `defragment cluster` gives the disk space back.");
 
     private static final Cure FREE_SPACE = new Cure.Command(
-            "Compact, defragment one member at a time, and disarm the alarm if it is raised.", "free space");
-    private static final Cure DEFRAGMENT = new Cure.Command("Defragment one member at a time.", "defragment cluster");
+            "Compact, defragment one member at a time, and disarm the alarm if it is raised.", BotCommand.FREE_SPACE);
+    private static final Cure DEFRAGMENT = new Cure.Command("Defragment one member at a time.", BotCommand.DEFRAGMENT);
 
     private static final double NEARLY = 0.8;
     private static final long WORTH_FREEING = 100L << 20;

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostView;
@@ -15,6 +16,7 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /// What a repair has left on a host, and what the next start of etcd would read.
 
 final class RepairLeftovers implements Detector {
@@ -108,7 +110,7 @@ final class RepairLeftovers implements Detector {
         return new Cure.Command(
                 "A run of mine wrote that. If it is still open, resume or abort it. Otherwise my next plan for this"
                         + " host removes it first.",
-                "status");
+                BotCommand.STATUS);
     }
 
     private static Optional<Finding> manifest(ExaminedHost host, UnitFacts unit) {

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -74,13 +75,13 @@ final class SplitCluster implements Detector {
             return finding.meaning(
                             "Its data disk is not mounted, so etcd began anew in the folder below. What clients wrote"
                                     + " there will not be in the cluster.")
-                    .curedBy(new Cure.Command("Mount the disk, and start etcd from it:", "mount disk on " + at));
+                    .curedBy(new Cure.Command("Mount the disk, and start etcd from it:", BotCommand.mountDisk(at)));
         }
         if (stray.canRejoin() && seen.unit(at).isPresent()) {
             return finding.meaning(meaning + " What they wrote there will not be in the cluster.")
                     .curedBy(new Cure.Command(
                             "Unless somebody did that on purpose, let it rejoin. Its data is set aside:",
-                            "replace member " + at));
+                            BotCommand.replace(at)));
         }
         var decide = stray.isAhead()
                 || stray.isOnRecord()
@@ -102,7 +103,7 @@ final class SplitCluster implements Detector {
 
     private static List<Cure> giveUp(Stray stray, ClusterState seen) {
         var at = stray.host();
-        var then = " Then ask `replace member " + at + "`.";
+        var then = " Then ask " + BotCommand.replace(at) + ".";
         return seen.unit(at).stream()
                 .flatMap(unit -> seen.facts(at).flatMap(HostView.Facts::data).stream()
                         .<Cure>map(data -> new Cure.ByHand(

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -84,7 +85,7 @@ final class StaleCertificates implements Detector {
                 .meaning("Until a restart, etcd goes by the old file.")
                 .curedBy(
                         member.serves()
-                                ? new Cure.Command(check + "Then restart it.", "restart member " + member.host())
+                                ? new Cure.Command(check + "Then restart it.", BotCommand.restart(member.host()))
                                 : new Cure.ByHand(check + "Then restart etcd on " + member.host()
                                         + ", and no other member meanwhile."));
     }

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.StartRequest;
@@ -41,7 +42,7 @@ public final class StartGate {
                 .flatMap(host -> host.unit().filter(unit -> !unit.masked()).map(unit -> on(start, host, unit)))
                 .orElseGet(() -> new StartVerdict.Unknown(
                         "I cannot read the settings of etcd on " + start.host() + ".",
-                        "Ask `diagnose " + start.host() + "`."));
+                        "Ask " + BotCommand.diagnose(start.host()) + "."));
     }
 
     private static StartVerdict on(StartRequest start, ExaminedHost host, UnitFacts unit) {

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 /// Says what is wrong where no detector knows why. It never advises a plan: one that is chosen without a cause may
 /// destroy data and cure nothing.
 
@@ -99,7 +101,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
                         .toList())
                 .meaning("On " + host + ", " + unit.name() + " is " + unit.activeState() + " (" + unit.subState()
                         + "). Do not replace the member without a cause: a new member may fail in the same way.")
-                .curedBy(new Cure.Command("Read the log of " + host + ".", "logs " + host));
+                .curedBy(new Cure.Command("Read the log of " + host + ".", BotCommand.logs(host)));
     }
 
     /// What the kind of silence says by itself.

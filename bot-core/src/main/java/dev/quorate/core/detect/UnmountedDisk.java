@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -8,6 +9,7 @@ import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
+
 /// The disk for the data is configured and not mounted, so etcd finds the empty directory below it.
 
 final class UnmountedDisk implements HostCause {
@@ -51,7 +53,7 @@ final class UnmountedDisk implements HostCause {
                     "lsblk --fs"));
         }
         return host.isMember() && host.unit().isPresent()
-                ? List.of(new Cure.Command("Mount the disk and start etcd.", "mount disk on " + host.address()))
+                ? List.of(new Cure.Command("Mount the disk and start etcd.", BotCommand.mountDisk(host.address())))
                 : new HostCures(host).repair("mount the disk", mount.command());
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+
 /// The unit's user may not write to the data. A unit without a user runs as root, who may write everywhere.
 
 final class WrongOwner implements HostCause {
@@ -58,7 +60,7 @@ final class WrongOwner implements HostCause {
                         host.isMember() && host.hasLog()
                                 ? List.of(new Cure.Command(
                                         "Give the data back to the user " + host.user() + " and start etcd.",
-                                        "fix owner on " + host.address()))
+                                        BotCommand.fixOwner(host.address())))
                                 : new HostCures(host)
                                         .repair(
                                                 "give the directory to " + host.user(),

@@ -1,5 +1,6 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Whereabouts;
@@ -56,8 +57,8 @@ final class WrongPeerUrl implements Detector {
         var isUp = clear.healthy(member);
         var start = isUp || found.unit().running()
                 ? List.<Cure>of()
-                : List.<Cure>of(new Cure.Command("Then start etcd:", "start member " + at));
-        var fix = "fix peer url of " + at;
+                : List.<Cure>of(new Cure.Command("Then start etcd:", BotCommand.start(at)));
+        var fix = BotCommand.fixPeerUrl(at);
         var moved = "The member at " + listed.host() + " has a new address, " + at + ".";
         if (found.isMisaddressed()) {
             var real = found.peerUrl().orElseThrow();

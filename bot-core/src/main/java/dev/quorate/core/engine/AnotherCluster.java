@@ -1,5 +1,6 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
@@ -49,7 +50,7 @@ final class AnotherCluster {
                 .map(host -> no(
                         seen,
                         host + " has data that the cluster lacks: " + copies.words(host) + ".",
-                        "Keep etcd stopped there, and ask `recover cluster from " + host + "`."))
+                        "Keep etcd stopped there, and ask " + BotCommand.recover(host) + "."))
                 .orElseGet(() -> answersAs(seen, health.id()));
     }
 

@@ -1,6 +1,8 @@
 package dev.quorate.core.finding;
 
+import dev.quorate.core.cluster.BotCommand;
 import java.util.List;
+
 /// Something to do about a finding.
 
 public sealed interface Cure {
@@ -12,6 +14,14 @@ public sealed interface Cure {
 
     /// A command of the chat, complete and without placeholders. It becomes a button.
     record Command(String words, String command) implements Cure {
+        /// @deprecated Pass a [BotCommand].
+        @Deprecated
+        public Command {}
+
+        public Command(String words, BotCommand command) {
+            this(words, command.typed());
+        }
+
         @Override
         public List<String> lines() {
             return List.of(command);

@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -206,7 +207,7 @@ public final class HaltedRunText {
     private static String ofData(Copies copies) {
         return copies.unique().stream()
                 .map(host -> " " + host + " has data that the cluster lacks: " + copies.words(host)
-                        + ". Keep etcd stopped there, and ask `recover cluster from " + host + "`.")
+                        + ". Keep etcd stopped there, and ask " + BotCommand.recover(host) + ".")
                 .collect(Collectors.joining());
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.StartVerdict;
 
 /// Says why a run did not start etcd on a host, and what to do next.
@@ -35,7 +36,7 @@ public final class StartText {
 
     /// For the end of an aborted run, in whole sentences with a leading space.
     public static String afterAbort(Address host, StartVerdict verdict) {
-        var start = "ask `start member " + host + "`.";
+        var start = "ask " + BotCommand.start(host) + ".";
         return switch (verdict) {
             case StartVerdict.Safe _ -> " To start etcd on " + host + ", " + start;
             case StartVerdict.Final last -> " " + last.why() + " " + last.instead() + " To start it, " + start;
@@ -45,7 +46,7 @@ public final class StartText {
                             case DATA -> " Do not reboot " + host + " before that, because a boot starts etcd.";
                             case SETTINGS -> " Then " + start;
                         };
-            case StartVerdict.Unknown(var why, _) -> " " + why + " Ask `diagnose " + host + "`.";
+            case StartVerdict.Unknown(var why, _) -> " " + why + " Ask " + BotCommand.diagnose(host) + ".";
         };
     }
 }

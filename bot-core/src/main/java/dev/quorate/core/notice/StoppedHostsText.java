@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.Fingerprint;
@@ -125,8 +126,8 @@ final class StoppedHostsText {
         var at = host.address();
         var unit = host.unit();
         if (!masked.contains(at) && isLeftOut(at)) {
-            return " " + at + " is no longer a member, and etcd is stopped there. To bring it back, ask `add member "
-                    + name(at).orElseThrow() + " at " + at + "`.";
+            return " " + at + " is no longer a member, and etcd is stopped there. To bring it back, ask "
+                    + BotCommand.add(name(at).orElseThrow(), at) + ".";
         }
         if (!masked.contains(at)) {
             return " " + at + " has the restored data, but etcd is stopped. To bring it in, run `systemctl start "
@@ -137,8 +138,7 @@ final class StoppedHostsText {
         return name(at).filter(_ -> !isMember(at))
                 .map(name -> held + ". It is no longer a member. To bring it back, type on " + at + " " + unmask
                         + (holding.contains(at) ? " and `" + setAside(host) + "`" : "")
-                        + ". That starts nothing and deletes nothing. Then ask `add member " + name + " at " + at
-                        + "`.")
+                        + ". That starts nothing and deletes nothing. Then ask " + BotCommand.add(name, at) + ".")
                 .orElseGet(() -> held + ". Type " + unmask + " on " + at + ". That starts nothing. Then ask `"
                         + (isWithoutQuorum() ? "recover cluster from " : "replace member ") + at
                         + "`. I compare its data before etcd starts.");

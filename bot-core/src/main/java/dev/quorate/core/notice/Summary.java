@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionEffect;
@@ -53,7 +54,7 @@ public final class Summary {
 
     private static String full(List<RunEvent.Verified> verified) {
         return !verified.isEmpty() && verified.getLast().seen().isRaised(Alarm.Kind.NOSPACE)
-                ? " The database is full (alarm NOSPACE), so etcd refuses writes. Ask `free space`."
+                ? " The database is full (alarm NOSPACE), so etcd refuses writes. Ask " + BotCommand.FREE_SPACE + "."
                 : "";
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
@@ -214,8 +215,8 @@ record NextStarts(ClusterReader cluster, Clock clock) {
                                 .map(what -> new StartTrial.Lack(
                                         StartTrial.Kind.VERSION,
                                         "its database still lists " + what + ", and etcd 3.6 trusts the database",
-                                        "Install the newest 3.5 on every member instead, and ask `restart members`."
-                                                + " Then ask `check upgrade 3.6`."))
+                                        "Install the newest 3.5 on every member instead, and ask "
+                                                + BotCommand.RESTART_MEMBERS + "." + " Then ask `check upgrade 3.6`."))
                                 .toList(),
                         List.of());
         };

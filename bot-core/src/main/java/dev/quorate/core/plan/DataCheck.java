@@ -1,6 +1,7 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -47,7 +48,7 @@ public sealed interface DataCheck extends Check {
                 case Copies.Ruined _ -> Verdict.holds(down + "; its log and its database are damaged");
                 case Copies.Further _, Copies.Apart _ ->
                     Verdict.never(copies.words(host) + ". End this run with `abort`, which leaves etcd"
-                            + " stopped there, and ask `recover cluster from " + host + "`");
+                            + " stopped there, and ask " + BotCommand.recover(host));
                 case Copies.Unsure _ ->
                     Verdict.not("I can no longer tell whether the cluster has the last write of " + host);
                 case Copies.Unread _ -> Verdict.not("I cannot read the revision of the data on " + host + " right now");
@@ -91,7 +92,7 @@ public sealed interface DataCheck extends Check {
                 if (found.filter(more -> more.isAheadOf(own.get())).isPresent()) {
                     return Verdict.never(other + " holds more than " + host + ": "
                             + found.get().words() + ", against " + own.get().words()
-                            + ". If `health` then shows no quorum, ask `recover cluster from " + other + "`");
+                            + ". If `health` then shows no quorum, ask " + BotCommand.recover(other));
                 }
             }
             return Verdict.holds("no other host holds more than " + host);
@@ -126,8 +127,7 @@ public sealed interface DataCheck extends Check {
                         .overrules(stored(seen, host).orElseThrow())) {
                     return Verdict.never(other + " has less data than " + host
                             + " and a later term, so it would be elected and overwrite that data. Start nothing. End"
-                            + " this run with `abort`, and ask `recover cluster from "
-                            + host + "`");
+                            + " this run with `abort`, and ask " + BotCommand.recover(host));
                 }
             }
             return Verdict.holds(words());

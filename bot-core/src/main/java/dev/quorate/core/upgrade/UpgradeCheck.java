@@ -1,6 +1,7 @@
 package dev.quorate.core.upgrade;
 
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DroppedFlags;
@@ -159,8 +160,8 @@ public record UpgradeCheck(ClusterState seen, Release to, Map<MemberId, StoredMe
 
     private static List<String> learners(ClusterHealth.Clear now) {
         return now.learners().stream()
-                .map(member -> "Promote or remove the learner " + member.where() + ": `promote member " + member.where()
-                        + "` or `remove member " + member.id() + "`.")
+                .map(member -> "Promote or remove the learner " + member.where() + ": "
+                        + BotCommand.promote(member.address()) + " or " + BotCommand.remove(member.id()) + ".")
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.core.question;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.finding.Code;
@@ -49,6 +50,6 @@ class SameCauseTest {
     private static Finding ahead(Address host) {
         return new Code("ahead", Layer.DATA, Severity.CRITICAL, "", "", "")
                 .on(host, host + " has more data.")
-                .curedBy(new Cure.Command("Rebuild the cluster.", "recover cluster from " + host));
+                .curedBy(new Cure.Command("Rebuild the cluster.", BotCommand.recover(host)));
     }
 }

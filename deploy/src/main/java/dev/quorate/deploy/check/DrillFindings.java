@@ -1,5 +1,6 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.engine.FireDrill;
 import dev.quorate.core.engine.FireDrill.Case;
@@ -73,7 +74,7 @@ record DrillFindings(ClusterState seen) {
         if (repair == Repair.RESTORE && seen.snapshot().isEmpty()) {
             return CheckLine.warn(
                     about("`restore cluster` has no snapshot to restore; the hosts are ready for one"),
-                    "say `save snapshot` in a room of " + seen.name());
+                    "say " + BotCommand.SAVE_SNAPSHOT + " in a room of " + seen.name());
         }
         return all.untried().isEmpty()
                 ? CheckLine.ok(about(would(repair, "work", cases)))

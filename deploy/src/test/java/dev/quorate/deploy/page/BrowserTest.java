@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
@@ -233,7 +234,9 @@ final class BrowserTest {
                 .inCluster(HOSTILE + "`" + HOSTILE + "`")
                 .shownBy(Clue.read(at, HOSTILE))
                 .meaning(HOSTILE)
-                .curedBy(new Cure.Command(HOSTILE, HOSTILE), new Cure.ByHand(HOSTILE, HOSTILE));
+                .curedBy(
+                        new Cure.Command(HOSTILE, new BotCommand(BotCommand.Verb.LOGS, HOSTILE, "")),
+                        new Cure.ByHand(HOSTILE, HOSTILE));
         var points = List.of(new Past.Point(at.getEpochSecond(), true, true, Integer.MAX_VALUE, 0, Long.MAX_VALUE, 0));
         var past = new Past(
                 Map.of(new Address("w".repeat(60) + ".example"), new Past.Course(points, List.of())),

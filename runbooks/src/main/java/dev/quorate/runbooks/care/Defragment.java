@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.care;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberDatabase;
@@ -89,16 +90,17 @@ public final class Defragment implements Runbook {
         if (health.isFull()) {
             return Optional.of(refusals.no(
                     "A database has reached its quota (alarm NOSPACE). A defragmentation alone does not end that.",
-                    "Ask `free space`, which also compacts and disarms the alarm."));
+                    "Ask " + BotCommand.FREE_SPACE + ", which also compacts and disarms the alarm."));
         }
         if (health.quorum().failureTolerance() < 1) {
             return Optional.of(refusals.no(
                     "A member does not answer while it defragments, and the cluster cannot spare one: "
                             + health.quorum().tally() + ".",
                     health.quorum().healthy() < health.quorum().voters()
-                            ? "Ask `diagnose` what is wrong, and repair that. If the quota cannot wait, ask `free"
-                                    + " space`."
-                            : "If clients can bear the pause, ask `free space`, which may also compact."));
+                            ? "Ask `diagnose` what is wrong, and repair that. If the quota cannot wait, ask "
+                                    + BotCommand.FREE_SPACE + "."
+                            : "If clients can bear the pause, ask " + BotCommand.FREE_SPACE
+                                    + ", which may also compact."));
         }
         return Optional.empty();
     }

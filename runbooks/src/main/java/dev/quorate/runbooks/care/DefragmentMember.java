@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.care;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.plan.Ask;
@@ -49,7 +50,7 @@ public final class DefragmentMember implements Runbook {
     }
 
     private static Planned planFor(PlanContext now, Member member) {
-        var at = member.where();
+        var at = member.address();
         var refusals = new Refusals("I did not plan to defragment " + at + ".");
         if (member.learner()) {
             return refusals.no(
@@ -59,6 +60,6 @@ public final class DefragmentMember implements Runbook {
         return now.health().healthy(member)
                 ? Defragment.plan(
                         now, "defragment member " + at + " in " + now.ask().cluster(), List.of(member))
-                : refusals.no(at + " is not healthy.", "Ask `diagnose " + at + "`.");
+                : refusals.no(at + " is not healthy.", "Ask " + BotCommand.diagnose(at) + ".");
     }
 }

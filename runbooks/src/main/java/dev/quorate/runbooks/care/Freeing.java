@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.Amounts;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Usage;
@@ -90,8 +91,8 @@ final class Freeing {
                                         + Amounts.bytes(one.quota().orElseThrow()) + ". No compaction frees them.",
                                 "Raise " + Refilling.quota(now.seen())
                                         + " on every member, and restart one after the other. Or delete keys, which"
-                                        + " etcd still allows: `space` shows the largest prefixes. Then ask `free"
-                                        + " space` again.")));
+                                        + " etcd still allows: `space` shows the largest prefixes. Then ask "
+                                        + BotCommand.FREE_SPACE + " again.")));
     }
 
     /// Any member whose file is full raises the alarm at the next write.
@@ -103,7 +104,8 @@ final class Freeing {
                 .map(one -> refusals.no(
                         "The database of the learner " + one.where() + " is full too, and etcd defragments only voters."
                                 + " It would raise the alarm again.",
-                        "Ask `remove member " + one.where() + "`, then `free space`. Add it again afterwards."));
+                        "Ask " + BotCommand.remove(one.member().address()) + ", then " + BotCommand.FREE_SPACE
+                                + ". Add it again afterwards."));
     }
 
     private Refusal nothingToFree() {
@@ -136,7 +138,7 @@ final class Freeing {
         health.voters().stream()
                 .filter(member -> !health.healthy(member) && health.isFull())
                 .forEach(down -> remarks.add(Plan.AFTERWARDS + down.where() + " keeps its full database. When it is"
-                        + " back, it can raise the alarm again. Then ask `free space` once more."));
+                        + " back, it can raise the alarm again. Then ask " + BotCommand.FREE_SPACE + " once more."));
         remarks.add(Plan.AFTERWARDS + Refilling.advice(now.seen()));
         return remarks;
     }

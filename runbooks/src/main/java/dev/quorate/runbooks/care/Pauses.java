@@ -2,6 +2,7 @@ package dev.quorate.runbooks.care;
 
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BlockedMember;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -93,8 +94,8 @@ record Pauses(PlanContext now, List<Pause> all, boolean areSure) {
                 .findFirst()
                 .map(blocked -> refusals.no(
                         blocked.words() + ". I never block two members at once.",
-                        "Ask again when it answers. If it stays silent, ask `diagnose "
-                                + blocked.member().where() + "`."));
+                        "Ask again when it answers. If it stays silent, ask "
+                                + BotCommand.diagnose(blocked.member().address()) + "."));
     }
 
     static Refusal notWorthIt(Refusals refusals, List<MemberDatabase> asked) {

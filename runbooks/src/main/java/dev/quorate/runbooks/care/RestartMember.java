@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.care;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
@@ -84,7 +85,7 @@ public final class RestartMember implements Runbook {
         if (now.seen().holdsOutdatedLog(place.address())) {
             return refusals.no(
                     place.address() + " holds data from before a restore. It can never rejoin with that.",
-                    "Ask `replace member " + place.address() + "`, which sets that data aside.");
+                    "Ask " + BotCommand.replace(place.address()) + ", which sets that data aside.");
         }
         if (now.health().healthy(member)) {
             var restart = new Restart(now, member, place);
@@ -106,7 +107,7 @@ public final class RestartMember implements Runbook {
                                 "The data on " + member.where()
                                         + " is gone, damaged or an older copy. Starting etcd like that can lose"
                                         + " acknowledged writes.",
-                                "Ask `replace member " + member.where() + "`."));
+                                "Ask " + BotCommand.replace(member.address()) + "."));
     }
 
     private static String title(PlanContext now, Member member) {

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.care;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
@@ -71,7 +72,7 @@ public final class RestartMembers implements Runbook {
                 .findFirst()
                 .map(down -> refusals.no(
                         down.where() + " is down. I restart all members only while all are healthy.",
-                        "Bring it back first. To see why it is down, ask `diagnose " + down.where() + "`."))
+                        "Bring it back first. To see why it is down, ask " + BotCommand.diagnose(down.address()) + "."))
                 .or(() -> Guard.objection(
                                 new Change.Stop(first.id()),
                                 now.health(),

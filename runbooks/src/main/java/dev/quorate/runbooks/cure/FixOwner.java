@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.cure;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Action;
@@ -53,7 +54,7 @@ public final class FixOwner implements Runbook {
                     .no(
                             "I see no file in " + host.place().data() + " on " + at
                                     + " whose owner keeps etcd from it.",
-                            "Ask `diagnose " + at + "`."));
+                            "Ask " + BotCommand.diagnose(at) + "."));
         }
         return Optional.of(host.place().unit().user())
                 .filter(_ -> host.serves())

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.cure;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 /// Corrects a member's peer URL in the member list to the one that its unit advertises and listens on. etcd reads that
 /// setting only at a member's first start, so the list keeps the old URL when a host's address, port or scheme changes.
 
@@ -65,7 +67,7 @@ public final class FixPeerUrl implements Runbook {
                             ? member.where()
                                     + " is a learner, and some versions of etcd would make it a voter by that change."
                             : member.where() + " has never started, so it has no data to keep.",
-                    "Ask `remove member " + member.id() + "`, then add its host again.");
+                    "Ask " + BotCommand.remove(member.id()) + ", then add its host again.");
         }
         return Whereabouts.of(now.seen(), now.health().id(), member)
                 .map(found -> found.peerUrl()
@@ -153,11 +155,10 @@ public final class FixPeerUrl implements Runbook {
                     "Verify that " + found.host() + " is healthy",
                     new ClusterCheck.Answers(found.host(), found.unit().name(), url),
                     60));
-            remarks.add(
-                    "I see the settings of the next start. If they were changed while etcd ran, ask `restart member "
-                            + found.host() + "` first.");
+            remarks.add("I see the settings of the next start. If they were changed while etcd ran, ask "
+                    + BotCommand.restart(found.host()) + " first.");
         } else {
-            remarks.add("etcd does not run there. Afterwards ask `start member " + found.host() + "`.");
+            remarks.add("etcd does not run there. Afterwards ask " + BotCommand.start(found.host()) + ".");
         }
         return now.planWithoutComparison(
                 "fix peer url of " + found.host() + " in " + now.ask().cluster(), List.of(), remarks, steps);

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.cure;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
@@ -86,7 +87,7 @@ record HostRepair(
         if (!stray.canRejoin() || !Named.member(now).equals(new Target.One(stray.member()))) {
             return refusals.no(
                     stray.host() + " runs a cluster of its own. " + stray.words(),
-                    "Ask `diagnose " + stray.host() + "` first.");
+                    "Ask " + BotCommand.diagnose(stray.host()) + " first.");
         }
         return EtcdHost.at(
                 stray.host(),
@@ -269,7 +270,7 @@ record HostRepair(
                 .findFirst()
                 .map(mount -> refusals.no(
                         "The data disk of " + at() + " is not mounted at " + mount.directory() + ".",
-                        "Ask `mount disk on " + at() + "`."));
+                        "Ask " + BotCommand.mountDisk(at()) + "."));
     }
 
     StartVerdict startVerdict() {

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.cure;
 
 import dev.quorate.core.cluster.BesideDisk;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+
 /// Mounts the data disk as the host itself has it configured, and starts the member from it. What is on the disk is
 /// only known after the mount, so the run compares it then.
 
@@ -67,7 +69,7 @@ public final class MountDisk implements Runbook {
                         .no(
                                 "Neither /etc/fstab nor a mount unit on " + at + " has an unmounted disk for "
                                         + host.place().data() + ".",
-                                "Ask `diagnose " + at + "`."));
+                                "Ask " + BotCommand.diagnose(at) + "."));
     }
 
     private static Optional<Refusal> detached(HostRepair host) {
@@ -79,7 +81,7 @@ public final class MountDisk implements Runbook {
                                 mount.source() + " puts " + mount.device() + " at " + mount.directory() + ", and "
                                         + host.at() + " has no such device.",
                                 "Attach or unlock the disk, then ask again. If it is lost for good, correct "
-                                        + mount.source() + " and ask `diagnose " + host.at() + "`."));
+                                        + mount.source() + " and ask " + BotCommand.diagnose(host.at()) + "."));
     }
 
     private static Optional<Refusal> majorityBesideDisks(HostRepair host) {
@@ -121,7 +123,7 @@ public final class MountDisk implements Runbook {
                                         + ". To use it, run `"
                                         + host.place().unit().stopCommand() + "` on " + at
                                         + " when the cluster can spare it, then `" + mount.command()
-                                        + "`. Do not start etcd; ask `diagnose " + at + "`."));
+                                        + "`. Do not start etcd; ask " + BotCommand.diagnose(at) + "."));
     }
 
     private static Plan plan(HostRepair host) {

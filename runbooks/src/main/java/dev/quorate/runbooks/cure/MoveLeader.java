@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.cure;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
@@ -23,6 +24,7 @@ import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Optional;
+
 /// Hands the leadership to a chosen voter, as when the leader has a slow disk or its host is due for maintenance.
 
 public final class MoveLeader implements Runbook {
@@ -58,7 +60,7 @@ public final class MoveLeader implements Runbook {
     }
 
     private static Optional<Refusal> refusal(PlanContext now, Member next) {
-        var at = next.where();
+        var at = next.address();
         var refusals = new Refusals("I did not plan to make " + at + " the leader.");
         if (now.leads(next)) {
             return Optional.of(refusals.no(at + " is the leader already.", "Ask `members` to see the others."));
@@ -73,8 +75,8 @@ public final class MoveLeader implements Runbook {
                     refusals.no(at + " is a learner, and only a voter can lead.", "Choose a voter from `members`."));
         }
         if (!now.health().healthy(next)) {
-            return Optional.of(
-                    refusals.no(at + " is not healthy.", "Choose another voter, or ask `diagnose " + at + "`."));
+            return Optional.of(refusals.no(
+                    at + " is not healthy.", "Choose another voter, or ask " + BotCommand.diagnose(at) + "."));
         }
         if (now.seen().answeringAs(now.health().leader()).isEmpty()) {
             return Optional.of(

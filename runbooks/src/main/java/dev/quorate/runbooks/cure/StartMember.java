@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.cure;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.plan.Ask;
@@ -54,8 +55,8 @@ public final class StartMember implements Runbook {
                         .no(
                                 "etcd runs on " + at + " already.",
                                 host.serves()
-                                        ? "To restart it, ask `restart member " + at + "`."
-                                        : "Ask `diagnose " + at + "` to see why it does not serve."));
+                                        ? "To restart it, ask " + BotCommand.restart(at) + "."
+                                        : "Ask " + BotCommand.diagnose(at) + " to see why it does not serve."));
     }
 
     private static Optional<Refusal> barred(HostRepair host) {
@@ -75,7 +76,7 @@ public final class StartMember implements Runbook {
                                 "The data on " + host.at() + " belongs to " + String.join(" and ", owners)
                                         + ", and etcd runs as "
                                         + host.place().unit().user() + ".",
-                                "Ask `fix owner on " + host.at() + "`."));
+                                "Ask " + BotCommand.fixOwner(host.at()) + "."));
     }
 
     /// A unit that waits for its next restart is stopped first, so that it cannot start before the comparison.

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.grow;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
@@ -53,7 +54,7 @@ public final class AddMember implements Runbook {
                                         JoiningHost.notAProxy(joining.place()).isEmpty()
                                                 ? refusals.no(
                                                         address + " is a proxy: its data directory holds `proxy`.",
-                                                        "Ask `promote proxy " + address + "`.")
+                                                        "Ask " + BotCommand.promoteProxy(address) + ".")
                                                 : Growth.plan(
                                                         now,
                                                         "add member " + name + " at " + address + " in "

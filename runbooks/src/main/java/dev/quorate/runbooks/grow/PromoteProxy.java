@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.grow;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Phrase;
@@ -44,7 +45,8 @@ public final class PromoteProxy implements Runbook {
                 Optional.empty(),
                 joining -> JoiningHost.notAProxy(joining.place())
                         .<Planned>map(why -> refusals.no(
-                                why, "For a host that was never a member, ask `add member NAME at " + address + "`."))
+                                why,
+                                "For a host that was never a member, ask " + BotCommand.add(address, now.seen()) + "."))
                         .orElseGet(() -> Growth.plan(
                                 now,
                                 "promote proxy " + address + " in " + now.ask().cluster(),

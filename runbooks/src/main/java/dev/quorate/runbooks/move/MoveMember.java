@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.move;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -76,21 +77,22 @@ public final class MoveMember implements Runbook {
             return old.learner()
                     ? refusals.no(
                             old.where() + " is a learner and has no vote to move.",
-                            "Ask `remove member " + old.where() + "`, then `add member NAME at " + address + "`.")
+                            "Ask " + BotCommand.remove(old.address()) + ", then " + BotCommand.add(address, now.seen())
+                                    + ".")
                     : refusals.no(
                             old.where() + " is not healthy: "
                                     + (now.health().health().get(old.id()) instanceof ClusterHealth.Down(var why)
                                             ? why
                                             : "unknown")
                                     + ".",
-                            "Ask `diagnose " + old.where() + "`. If it is dead for good, ask `replace member "
-                                    + old.where() + " with " + address + "`.");
+                            "Ask " + BotCommand.diagnose(old.address()) + ". If it is dead for good, ask "
+                                    + BotCommand.replace(old.address(), address) + ".");
         }
         if (now.nextLeader(old).isEmpty()) {
             return refusals.no(
                     old.where() + " is the only healthy voter, so no other member can take over as leader yet.",
-                    "Ask `add member NAME at " + address + "`. When that is done, ask `remove member " + old.where()
-                            + "`.");
+                    "Ask " + BotCommand.add(address, now.seen()) + ". When that is done, ask "
+                            + BotCommand.remove(old.address()) + ".");
         }
         var hands = ByHand.of(now.seen(), refusals);
         if (hands.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.provision;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Member;
@@ -34,8 +35,8 @@ record ProvisionRefusals(ClusterName cluster, NewHost host) {
     Refusal addressTaken(Member member) {
         return no(
                 host.address() + " is member " + member.id() + " (" + member.name() + ") of " + cluster + " already.",
-                "Give the new host's address. To bring this member back on its host, say `replace member "
-                        + host.address() + "` in a room of " + cluster + ".");
+                "Give the new host's address. To bring this member back on its host, say "
+                        + BotCommand.replace(host.address()) + " in a room of " + cluster + ".");
     }
 
     Refusal nameTaken(Member member) {

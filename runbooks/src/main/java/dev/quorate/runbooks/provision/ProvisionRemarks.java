@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.provision;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
 import java.time.temporal.ChronoUnit;
@@ -21,8 +22,8 @@ record ProvisionRemarks(
     private String addFirst() {
         return own.map(member -> "Member " + member.id() + " was added for " + host.address()
                         + " and has never started: it is this host, and its name will be " + host.name() + ".")
-                .orElse("Put the files on the host and name it under `hosts` in my configuration. Then say `add member "
-                        + host.name() + " at " + host.address() + "` in a room of "
+                .orElse("Put the files on the host and name it under `hosts` in my configuration. Then say "
+                        + BotCommand.add(host.name(), host.address()) + " in a room of "
                         + seen.name() + ", which starts it as a learner. If etcd starts earlier, it exits with"
                         + " `member count is unequal`.");
     }

@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
@@ -148,7 +149,7 @@ public final class RecoverCluster implements Runbook {
             return refusals.no(
                     "What " + named.getFirst() + " holds is empty or from before a restore. " + best.holds()
                             + " of cluster " + best.log().cluster() + ".",
-                    "Ask `recover cluster from " + best.place().address() + "`.");
+                    "Ask " + BotCommand.recover(best.place().address()) + ".");
         }
         if (chosen.isEmpty()) {
             return refusals.no(
@@ -160,8 +161,9 @@ public final class RecoverCluster implements Runbook {
                                             "; ",
                                             survivors.stream()
                                                     .map(Survivor::holds)
-                                                    .toList()) + ". Ask `recover cluster from "
-                                    + survivors.getFirst().place().address() + "`.");
+                                                    .toList()) + ". Ask "
+                                    + BotCommand.recover(
+                                            survivors.getFirst().place().address()) + ".");
         }
         if (survivors.size() == 1
                 && Obstacles.inDatabaseOn(named.getFirst(), cluster.seen()).isPresent()) {
@@ -200,8 +202,8 @@ public final class RecoverCluster implements Runbook {
 
     private static String withoutSurvivors(LostCluster cluster) {
         return cluster.unreached().isEmpty()
-                ? "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost. Ask"
-                        + " `restore cluster from latest`."
+                ? "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost. Ask" + " "
+                        + BotCommand.RESTORE_LATEST + "."
                 : "No host that I reach holds any. Bring the others back if you can: they may have the only data that"
                         + " is left. Otherwise ask `restore cluster from SNAPSHOT`, which loses the writes since that"
                         + " snapshot.";
@@ -223,7 +225,7 @@ public final class RecoverCluster implements Runbook {
                         more.place().address() + " holds more than "
                                 + chosen.place().address() + ": " + more.amount() + ", against " + chosen.amount()
                                 + ".",
-                        "Ask `recover cluster from " + more.place().address() + "`. If its data turns out to be"
+                        "Ask " + BotCommand.recover(more.place().address()) + ". If its data turns out to be"
                                 + " unusable, rename its `member` directory, keep it, and ask again."))
                 .orElseGet(() -> new LoneStart(ask, cluster, refusals, chosen).plan());
     }

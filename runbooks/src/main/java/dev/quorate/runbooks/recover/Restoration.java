@@ -2,6 +2,7 @@ package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
@@ -294,8 +295,8 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 .isPresent();
         return isLess
                 ? one.holds() + ", less than the snapshot. That data is moved aside."
-                : "WARNING: " + one.line() + " still has data. `recover cluster from "
-                        + one.place().address() + "` may lose less.";
+                : "WARNING: " + one.line() + " still has data. "
+                        + BotCommand.recover(one.place().address()) + " may lose less.";
     }
 
     private HostView.WalIdentity log(EtcdHost place, Genesis genesis) {

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.recover;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
@@ -89,17 +90,17 @@ public final class RestoreCluster implements Runbook {
                         + copies.time(furthest.at()) + " has revision " + furthest.revision() + ".",
                 copies.unique().stream()
                         .findFirst()
-                        .map(host -> "First ask `recover cluster from " + host + "`: " + copies.words(host) + ".")
+                        .map(host -> "First ask " + BotCommand.recover(host) + ": " + copies.words(host) + ".")
                         .orElse("If it has lost its data, stop etcd on every member. That is an outage, but deletes"
-                                + " nothing. Then ask `restore cluster from "
-                                + furthest.fileName() + "`. The restore moves the current data aside."));
+                                + " nothing. Then ask " + BotCommand.restore(furthest)
+                                + ". The restore moves the current data aside."));
     }
 
     private static Refusal lacksData(Copies copies, Refusals refusals) {
         var host = copies.unique().getFirst();
         return refusals.no(
                 "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host) + ".",
-                "Keep etcd stopped there, and ask `recover cluster from " + host + "`.");
+                "Keep etcd stopped there, and ask " + BotCommand.recover(host) + ".");
     }
 
     private static Refusal hasLostData(Copies copies, Refusals refusals) {

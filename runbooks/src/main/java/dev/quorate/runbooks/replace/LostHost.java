@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Spares;
@@ -14,12 +15,12 @@ final class LostHost {
     private LostHost() {}
 
     static Optional<Refusal> refusal(PlanContext now, Refusals refusals, Member member) {
-        var at = member.where();
+        var at = member.address();
         var elsewhere = Spares.in(now.seen()).stream()
                         .findFirst()
-                        .map(spare -> "ask `replace member " + at + " with " + spare + "`.")
+                        .map(spare -> "ask " + BotCommand.replace(at, spare) + ".")
                         .orElse("ask `replace member " + at + " with` and the address of a new host.")
-                + " Without a new host, ask `remove member " + at + "` now and `add member` later.";
+                + " Without a new host, ask " + BotCommand.remove(at) + " now and `add member` later.";
         return switch (now.seen().host(Succession.hostOf(member)).orElse(null)) {
             case HostView.Unreached host
             when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
@@ -33,9 +34,8 @@ final class LostHost {
                         now.seen().hosts().stream()
                                         .flatMap(host -> host.unit().stream())
                                         .anyMatch(HostView.UnitFacts::isPod)
-                                ? "If the manifest was only moved, put it back. After `kubeadm reset`, ask `remove"
-                                        + " member "
-                                        + at + "`, then run `kubeadm join --control-plane` there."
+                                ? "If the manifest was only moved, put it back. After `kubeadm reset`, ask "
+                                        + BotCommand.remove(at) + ", then run `kubeadm join --control-plane` there."
                                 : "Install the unit there without starting it, then ask again. If etcd was taken off"
                                         + " that host for good, "
                                         + elsewhere));

@@ -1,5 +1,7 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
@@ -13,6 +15,7 @@ import dev.quorate.runbooks.steps.Learners;
 import dev.quorate.runbooks.steps.PlanContext;
 import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.SimplerRemedies;
+import java.util.List;
 import java.util.Optional;
 
 /// The reasons in the cluster's state to refuse replacing a member.
@@ -59,8 +62,8 @@ final class MemberGuards {
                 failed.where() + " answers and votes. Replacing it would take a healthy voter out of the cluster.",
                 sick.isEmpty()
                         ? elsewhere(now)
-                        : "The one in trouble is " + String.join(", ", sick) + ". Ask `diagnose " + sick.getFirst()
-                                + "`.");
+                        : "The one in trouble is " + String.join(", ", sick) + ". Ask "
+                                + BotCommand.diagnose(new Address(sick.getFirst())) + ".");
     }
 
     private static String elsewhere(PlanContext now) {
@@ -74,8 +77,8 @@ final class MemberGuards {
                 ? no(
                         failed,
                         failed.where() + " is a learner, and I only replace voters.",
-                        "If it answers, ask `promote member " + failed.where() + "`. If nobody needs it, ask"
-                                + " `remove member " + failed.where() + "`.")
+                        "If it answers, ask " + BotCommand.promote(failed.address()) + ". If nobody needs it, ask" + " "
+                                + BotCommand.remove(failed.address()) + ".")
                 : Optional.empty();
     }
 
@@ -108,8 +111,9 @@ final class MemberGuards {
                 (other.started()
                                 ? "Bring " + other.where() + " back first."
                                 : "Start etcd on " + other.where() + " first.")
-                        + " If both are lost, ask `replace member " + failed.where() + "," + other.where()
-                        + "`. To go on without " + other.where() + ", ask `remove member " + other.where() + "`.");
+                        + " If both are lost, ask "
+                        + BotCommand.replace(List.of(failed.address(), other.address()), List.of())
+                        + ". To go on without " + other.where() + ", ask " + BotCommand.remove(other.address()) + ".");
     }
 
     private static Optional<Refusal> anotherWithOtherData(PlanContext now, Member failed) {
@@ -120,8 +124,8 @@ final class MemberGuards {
                 .flatMap(other -> no(
                         failed,
                         other.where() + " also holds different data from the majority.",
-                        "Stop etcd on " + other.where() + " and ask `remove member " + other.where()
-                                + "`. Then ask again."));
+                        "Stop etcd on " + other.where() + " and ask " + BotCommand.remove(other.address())
+                                + ". Then ask again."));
     }
 
     private static Optional<Refusal> guarded(PlanContext now, Member failed) {
@@ -136,8 +140,8 @@ final class MemberGuards {
                         .flatMap(objection -> no(
                                 failed,
                                 "A new member could not join in its place. " + objection.why(),
-                                "Ask `remove member " + failed.where()
-                                        + "` instead. Once that obstacle is gone, `add member` brings"
+                                "Ask " + BotCommand.remove(failed.address())
+                                        + " instead. Once that obstacle is gone, `add member` brings"
                                         + " the host back.")));
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Generation;
@@ -125,7 +126,7 @@ public final class ReplaceMember implements Runbook {
         return refusals.no(
                 "The member was added with the peer URL " + member.peerUrls().getFirst()
                         + " and has never started. etcd on " + member.where() + " does not listen for peers there.",
-                "Ask `remove member " + member.id() + "`, then `add member` for " + member.where() + ".");
+                "Ask " + BotCommand.remove(member.id()) + ", then `add member` for " + member.where() + ".");
     }
 
     private static Planned planOn(PlanContext now, Member failed, EtcdHost place, Refusals refusals) {

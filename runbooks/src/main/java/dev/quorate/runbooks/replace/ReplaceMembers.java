@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.replace;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
@@ -115,23 +116,24 @@ public final class ReplaceMembers implements Runbook {
     }
 
     private static Optional<Refusal> notDead(PlanContext now, Refusals refusals, Member member) {
-        var at = member.where();
+        var at = member.address();
         if (member.learner()) {
-            return Optional.of(
-                    refusals.no(at + " is a learner and has no vote to replace.", "Ask `remove member " + at + "`."));
+            return Optional.of(refusals.no(
+                    at + " is a learner and has no vote to replace.", "Ask " + BotCommand.remove(at) + "."));
         }
         if (now.seen().answeringAs(member.id()).isPresent()) {
             var hosts = now.ask().targets("Y");
             return Optional.of(refusals.no(
                     at + " answers, and this plan is for dead members.",
                     hosts.size() == 1 && now.health().healthy(member)
-                            ? "Ask `move member " + at + " to " + hosts.getFirst() + "`. That adds the new host first."
-                            : "Ask `diagnose " + at + "`."));
+                            ? "Ask " + BotCommand.move(at, address(now, hosts.getFirst()))
+                                    + ". That adds the new host first."
+                            : "Ask " + BotCommand.diagnose(at) + "."));
         }
         if (now.leads(member)) {
             return Optional.of(refusals.no(
                     at + " does not answer me, but the others follow it as their leader.",
-                    "Ask `diagnose " + at + "`."));
+                    "Ask " + BotCommand.diagnose(at) + "."));
         }
         return member.started() && !RemoveMember.mayHaveBeenAsked(now, member)
                 ? Optional.of(refusals.no(
@@ -147,8 +149,8 @@ public final class ReplaceMembers implements Runbook {
                 .findFirst()
                 .map(other -> refusals.no(
                         other.where() + " is down too, and no member can join until it is back or removed.",
-                        "Ask `diagnose " + other.where()
-                                + "`. If it is lost too, name it with the others, with commas between."));
+                        "Ask " + BotCommand.diagnose(other.address())
+                                + ". If it is lost too, name it with the others, with commas between."));
     }
 
     private static Optional<Refusal> guarded(PlanContext now, Refusals refusals, List<Member> dead) {
@@ -174,7 +176,8 @@ public final class ReplaceMembers implements Runbook {
                 "I have no SSH login for this cluster, so I cannot start a new member.",
                 "Ask "
                         + dead.stream()
-                                .map(member -> "`remove member " + member.where() + "`")
+                                .map(member ->
+                                        BotCommand.remove(member.address()).toString())
                                 .collect(Collectors.joining(" and "))
                         + ". Then `add member` prints the commands for a new host.");
     }

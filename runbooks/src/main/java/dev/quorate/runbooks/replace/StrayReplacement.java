@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.replace;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.plan.Ask;
@@ -41,7 +42,7 @@ record StrayReplacement(Ask ask, ClusterState seen, Stray stray) {
         if (!stray.canRejoin()) {
             return refusals.no(
                     stray.host() + " runs a cluster of its own, and its data may be the one to keep. " + stray.words(),
-                    "Delete nothing, and ask `diagnose " + stray.host() + "`.");
+                    "Delete nothing, and ask " + BotCommand.diagnose(stray.host()) + ".");
         }
         var url = member.peerUrls().getFirst();
         return EtcdHost.at(stray.host(), stray.rest(), refusals, place -> {

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
@@ -86,8 +87,8 @@ public final class ByHand {
     public Refusal move(Member old, Address to) {
         return refusals.no(
                 WHY,
-                "Ask `add member NAME at " + to + "`, then `remove member " + old.where()
-                        + "`. For each I print the commands to type.");
+                "Ask " + BotCommand.add(to.value(), to) + ", then " + BotCommand.remove(old.address())
+                        + ". For each I print the commands to type.");
     }
 
     public Refusal remove(PlanContext now, Member member) {
@@ -144,7 +145,7 @@ public final class ByHand {
                                 best.endpoint().host() + " is at "
                                         + copy.apply(best).words() + ", " + from.host() + " only at " + mine.words()
                                         + ".",
-                                "Ask `recover cluster from " + best.endpoint().host() + "`.")));
+                                "Ask " + BotCommand.recover(best.endpoint().address()) + ".")));
     }
 
     private void recover(Address from, List<Seat> seats) {

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
 import dev.quorate.core.plan.Refusal;
@@ -54,7 +55,8 @@ record ContainerGuards(Refusals refusals, EtcdHost place) {
                 .or(() -> refusals.because(
                         unit.onHost("ETCD_DATA_DIR").isEmpty(),
                         "I cannot find etcd's data in any folder of the host " + place.address() + ".",
-                        "Do not stop that container: its data may be deleted with it. Ask `save snapshot` first. Then"
+                        "Do not stop that container: its data may be deleted with it. Ask " + BotCommand.SAVE_SNAPSHOT
+                                + " first. Then"
                                 + " mount a"
                                 + " folder"
                                 + " at " + unit.setting("ETCD_DATA_DIR").orElse("") + ", and replace that member."));

@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
@@ -37,10 +38,9 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                         "A member is at " + address + " already"
                                 + (member.started() ? "." : ", added and never started."),
                         member.started()
-                                ? "Choose a host that is not a member. If the member there has failed, ask `replace"
-                                        + " member "
-                                        + address + "`."
-                                : "Ask `remove member " + member.id() + "` first, then ask again."));
+                                ? "Choose a host that is not a member. If the member there has failed, ask "
+                                        + BotCommand.replace(address) + "."
+                                : "Ask " + BotCommand.remove(member.id()) + " first, then ask again."));
     }
 
     /// A cluster grows from one voter to two only through a learner. A voter counts once it is added, and until it
@@ -64,8 +64,8 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
             return Optional.of(refusals.no(
                     "A voter is in trouble: " + String.join(", ", sick) + ". Only "
                             + now.health().quorum().tally() + ", and I add a member only when all are.",
-                    "Bring " + sick.getFirst() + " back first. If its host is gone for good, ask `replace member "
-                            + sick.getFirst() + " with " + address + "`."));
+                    "Bring " + sick.getFirst() + " back first. If its host is gone for good, ask "
+                            + BotCommand.replace(new Address(sick.getFirst()), address) + "."));
         }
         var url = now.peerUrlAt(address);
         var learner = new Learners(now, refusals).forgotten();

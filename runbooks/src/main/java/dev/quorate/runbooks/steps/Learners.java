@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Change;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Guard;
@@ -74,9 +75,8 @@ public record Learners(PlanContext now, Refusals refusals) {
         var remarks = new ArrayList<String>();
         now.health().voters().stream()
                 .filter(member -> !now.health().healthy(member))
-                .forEach(member -> remarks.add(
-                        member.where() + " stays down and still counts as a voter. Next, ask `replace member "
-                                + member.where() + "` or `remove member " + member.where() + "`."));
+                .forEach(member -> remarks.add(member.where() + " stays down and still counts as a voter. Next, ask "
+                        + BotCommand.replace(member.address()) + " or " + BotCommand.remove(member.address()) + "."));
         now.forecast(steps).warning().ifPresent(remarks::add);
         remarks.addAll(HostWarnings.of(now.seen()));
         return now.plan("promote member " + learner.where() + " in " + now.ask().cluster(), List.of(), remarks, steps);
@@ -110,16 +110,16 @@ public record Learners(PlanContext now, Refusals refusals) {
     }
 
     private String instead(Member learner) {
-        var removal = "`remove member " + learner.id() + "`";
+        var removal = BotCommand.remove(learner.id());
         if (!learner.started()) {
             return "If somebody is adding it right now, let them start etcd there. If nobody is, ask " + removal
                     + ". Then ask again.";
         }
         if (!now.health().healthy(learner)) {
-            return "If nobody needs that learner, ask " + removal + ". Otherwise bring it back: `diagnose "
-                    + learner.where() + "` says why it is down.";
+            return "If nobody needs that learner, ask " + removal + ". Otherwise bring it back: "
+                    + BotCommand.diagnose(learner.address()) + " says why it is down.";
         }
-        var promotion = "`promote member " + learner.where() + "`";
+        var promotion = BotCommand.promote(learner.address());
         var healthy = now.health().healthyVoters().size() + 1;
         return isInSync(learner)
                 ? "Ask " + promotion + ": that makes " + healthy + " healthy voters at once. Then ask again."

@@ -1,5 +1,6 @@
 package dev.quorate.runbooks.steps;
 
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.detect.Findings;
@@ -40,7 +41,7 @@ public record SimplerRemedies(Refusals refusals, ClusterState seen) {
                         + " never comes back. The host can only join as a new member.",
                 "On " + host.address() + ": `" + unit.stopCommand() + "`, then `"
                         + new EtcdHost(host, unit).focus().moveAside("removed")
-                        + "`, which deletes nothing. Then ask `add member " + unit.memberName() + " at "
-                        + host.address() + "`.");
+                        + "`, which deletes nothing. Then ask " + BotCommand.add(unit.memberName(), host.address())
+                        + ".");
     }
 }

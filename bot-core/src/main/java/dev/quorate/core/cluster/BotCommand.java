@@ -1,0 +1,188 @@
+package dev.quorate.core.cluster;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// A command that the bot advises. Cures and sentences hold this value, so that none spells a command by hand. In a
+/// sentence it prints itself in backticks.
+///
+/// - `object`: what follows the verb; empty if nothing does
+/// - `clause`: what follows the verb's second word, as in `with 10.0.1.4`; empty if it is left out
+public record BotCommand(Verb verb, String object, String clause) {
+    /// The commands that the bot ever advises, with the words that the grammar has for them.
+    public enum Verb {
+        REPLACE_MEMBER("replace member", "with"),
+        ADD_MEMBER("add member", "at"),
+        PROMOTE_MEMBER("promote member"),
+        PROMOTE_PROXY("promote proxy"),
+        REMOVE_MEMBER("remove member"),
+        MOVE_MEMBER("move member", "to"),
+        RECOVER_CLUSTER("recover cluster from", "lost"),
+        RESTORE_CLUSTER("restore cluster from", "lost"),
+        RESTART_MEMBER("restart member"),
+        RESTART_MEMBERS("restart members"),
+        SAVE_SNAPSHOT("save snapshot"),
+        DEFRAGMENT_CLUSTER("defragment cluster"),
+        FREE_SPACE("free space"),
+        START_MEMBER("start member"),
+        MOUNT_DISK("mount disk on"),
+        FIX_OWNER("fix owner on"),
+        FIX_PEER_URL("fix peer url of"),
+        MOVE_LEADER("move leader to"),
+        DIAGNOSE("diagnose"),
+        HEALTH("health"),
+        LOGS("logs"),
+        SPACE("space"),
+        STATUS("status"),
+        RESUME("resume"),
+        RETRY("retry"),
+        ABORT("abort");
+
+        private final String head;
+        private final String link;
+
+        Verb(String head) {
+            this(head, "");
+        }
+
+        Verb(String head, String link) {
+            this.head = head;
+            this.link = link;
+        }
+    }
+
+    public static final BotCommand RESTART_MEMBERS = of(Verb.RESTART_MEMBERS, "");
+    public static final BotCommand SAVE_SNAPSHOT = of(Verb.SAVE_SNAPSHOT, "");
+    public static final BotCommand DEFRAGMENT = of(Verb.DEFRAGMENT_CLUSTER, "");
+    public static final BotCommand FREE_SPACE = of(Verb.FREE_SPACE, "");
+    public static final BotCommand RESTORE_LATEST = of(Verb.RESTORE_CLUSTER, "latest");
+    public static final BotCommand DIAGNOSE = of(Verb.DIAGNOSE, "");
+    public static final BotCommand HEALTH = of(Verb.HEALTH, "");
+    public static final BotCommand SPACE = of(Verb.SPACE, "");
+    public static final BotCommand STATUS = of(Verb.STATUS, "");
+
+    public static BotCommand replace(Address member) {
+        return of(Verb.REPLACE_MEMBER, member.value());
+    }
+
+    public static BotCommand replace(Address member, Address newHost) {
+        return replace(List.of(member), List.of(newHost));
+    }
+
+    /// Without `newHosts`, each member stays on its own.
+    public static BotCommand replace(List<Address> members, List<Address> newHosts) {
+        return new BotCommand(Verb.REPLACE_MEMBER, list(members), list(newHosts));
+    }
+
+    public static BotCommand add(String name, Address host) {
+        return new BotCommand(Verb.ADD_MEMBER, name, host.value());
+    }
+
+    /// Takes the name from the host's settings. If they have none that is free, the address is the name.
+    public static BotCommand add(Address host, ClusterState seen) {
+        var name = seen.unit(host)
+                .map(HostView.UnitFacts::memberName)
+                .filter(Address::isValid)
+                .filter(own -> !(seen.health() instanceof ClusterHealth.Clear clear)
+                        || clear.members().stream()
+                                .noneMatch(member -> member.name().equals(own) && !member.isAt(host)));
+        return add(name.orElse(host.value()), host);
+    }
+
+    public static BotCommand promote(Address learner) {
+        return of(Verb.PROMOTE_MEMBER, learner.value());
+    }
+
+    public static BotCommand promoteProxy(Address host) {
+        return of(Verb.PROMOTE_PROXY, host.value());
+    }
+
+    public static BotCommand remove(Address member) {
+        return of(Verb.REMOVE_MEMBER, member.value());
+    }
+
+    public static BotCommand remove(MemberId member) {
+        return of(Verb.REMOVE_MEMBER, member.hex());
+    }
+
+    public static BotCommand move(Address member, Address newHost) {
+        return new BotCommand(Verb.MOVE_MEMBER, member.value(), newHost.value());
+    }
+
+    public static BotCommand recover(Address survivor) {
+        return of(Verb.RECOVER_CLUSTER, survivor.value());
+    }
+
+    public static BotCommand restore(Snapshot snapshot) {
+        return of(Verb.RESTORE_CLUSTER, snapshot.fileName());
+    }
+
+    public static BotCommand restart(Address member) {
+        return of(Verb.RESTART_MEMBER, member.value());
+    }
+
+    public static BotCommand start(Address member) {
+        return of(Verb.START_MEMBER, member.value());
+    }
+
+    public static BotCommand mountDisk(Address host) {
+        return of(Verb.MOUNT_DISK, host.value());
+    }
+
+    public static BotCommand fixOwner(Address host) {
+        return of(Verb.FIX_OWNER, host.value());
+    }
+
+    public static BotCommand fixPeerUrl(Address member) {
+        return of(Verb.FIX_PEER_URL, member.value());
+    }
+
+    public static BotCommand moveLeader(Address to) {
+        return of(Verb.MOVE_LEADER, to.value());
+    }
+
+    public static BotCommand diagnose(Address host) {
+        return of(Verb.DIAGNOSE, host.value());
+    }
+
+    public static BotCommand logs(Address host) {
+        return of(Verb.LOGS, host.value());
+    }
+
+    public static BotCommand resume(OpenRun run) {
+        return of(Verb.RESUME, run.plan());
+    }
+
+    public static BotCommand retry(OpenRun run) {
+        return of(Verb.RETRY, run.plan());
+    }
+
+    public static BotCommand abort(OpenRun run) {
+        return of(Verb.ABORT, run.plan());
+    }
+
+    /// Returns this recovery or restore without these hosts.
+    public BotCommand losing(List<Address> hosts) {
+        return new BotCommand(verb, object, list(hosts));
+    }
+
+    /// The command as a person types it.
+    public String typed() {
+        return verb.head
+                + (object.isEmpty() ? "" : " " + object)
+                + (clause.isEmpty() ? "" : " " + verb.link + " " + clause);
+    }
+
+    @Override
+    public String toString() {
+        return "`" + typed() + "`";
+    }
+
+    private static BotCommand of(Verb verb, String object) {
+        return new BotCommand(verb, object, "");
+    }
+
+    private static String list(List<Address> hosts) {
+        return hosts.stream().map(Address::value).collect(Collectors.joining(","));
+    }
+}
