@@ -27,6 +27,7 @@ final class DoorsTest {
             "plan",
             "finding",
             "detect",
+            "advice",
             "question",
             "upgrade",
             "command",

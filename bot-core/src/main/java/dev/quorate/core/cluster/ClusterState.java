@@ -3,7 +3,6 @@ package dev.quorate.core.cluster;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,70 +115,19 @@ public record ClusterState(
         return Collections.unmodifiableList(found);
     }
 
-    /// Returns the member list of the most advanced member that answers without a quorum. It may be stale, and is
-    /// empty if no such member answers.
+    /// Returns the member list. Without a quorum it is the last one that is known, and may be stale or empty.
     public List<Member> lastMemberList() {
-        return answered().stream()
-                .sorted(Comparator.comparingLong(
-                                (EndpointView.Answered view) -> view.status().appliedIndex())
-                        .reversed())
-                .map(view -> view.reading() instanceof EndpointView.NotCurrent(_, var members)
-                        ? members
-                        : List.<Member>of())
-                .filter(members -> !members.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        return Membership.of(this).members();
     }
 
-    /// Returns the hosts of the voters, as well as they are known. Without a quorum the list in the furthest copy of
-    /// the data counts. If no list can be read, the endpoints stand for the voters.
+    /// Returns the hosts of the voters. If no list is known, the endpoints stand for them.
     public List<Address> voterHosts() {
-        var voters = health() instanceof ClusterHealth.Clear clear
-                ? hostsOf(clear.voters())
-                : Copy.furthestFirst(
-                                addresses().stream()
-                                        .filter(host -> !isRetired(host))
-                                        .toList(),
-                                host -> Copy.on(host, this))
-                        .stream()
-                        .map(this::voterHostsKnownOn)
-                        .filter(listed -> !listed.isEmpty())
-                        .findFirst()
-                        .orElse(List.of());
-        return voters.isEmpty()
-                ? endpoints.stream().map(view -> view.endpoint().address()).toList()
-                : voters;
-    }
-
-    /// A database may keep removed members, so its list counts only if all of them have an endpoint.
-    private List<Address> voterHostsKnownOn(Address host) {
-        for (var view : answered()) {
-            if (view.endpoint().address().equals(host)
-                    && view.reading() instanceof EndpointView.NotCurrent(_, var listed)
-                    && !listed.isEmpty()) {
-                return hostsOf(listed.stream().filter(Member::voter).toList());
-            }
-        }
-        var stored = facts(host).flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::database).stream()
-                .flatMap(database -> database.members().stream())
-                .filter(member -> !member.learner())
-                .flatMap(member -> Url.parse(member.peerUrl()).stream())
-                .map(Url::address)
-                .distinct()
+        var hosts = endpoints.stream().map(view -> view.endpoint().address()).toList();
+        var voters = lastMemberList().stream()
+                .filter(Member::voter)
+                .map(member -> Stream.concat(hosts.stream(), addresses().stream()).filter(member::isAt).findFirst().orElseGet(member::address))
                 .toList();
-        var withEndpoint =
-                endpoints.stream().map(view -> view.endpoint().address()).toList();
-        return withEndpoint.containsAll(stored) ? stored : List.of();
-    }
-
-    private List<Address> hostsOf(List<Member> members) {
-        return members.stream()
-                .map(member -> endpoints.stream()
-                        .map(view -> view.endpoint().address())
-                        .filter(member::isAt)
-                        .findFirst()
-                        .orElseGet(() -> new Address(member.where())))
-                .toList();
+        return voters.isEmpty() ? hosts : voters;
     }
 
     /// Returns the version that the members have agreed on, if metrics or a database were read. A member that is down

@@ -97,7 +97,8 @@ record Electorate(ClusterState seen, StartRequest start, ClusterId cluster) {
     /// Whether etcd has bootstrapped the member again in an emptied directory.
     boolean hasBegunAnew(DataDirectory data) {
         return data.end().filter(end -> end.term() <= 1).isPresent()
-                || (data.database().filter(stored -> stored.revision() <= 1).isPresent() && isWrittenElsewhere());
+                || (data.database().filter(stored -> stored.revision() <= 1).isPresent() && isWrittenElsewhere())
+                || (data.database().isEmpty() && data.wal().flatMap(log -> seen.answeringAs(log.member())).filter(view -> view.status().revision() == 1).isPresent() && isWrittenElsewhere());
     }
 
     private Optional<StartVerdict> overruled(Voter own, Voter furthest, List<Voter> voting) {

@@ -19,6 +19,8 @@ public record OpenRun(
         STOPPED,
         /// A step failed, and another try may work.
         HALTED,
+        /// A step failed again after `retry`.
+        HALTED_AGAIN,
         /// A step failed for good.
         STUCK
     }

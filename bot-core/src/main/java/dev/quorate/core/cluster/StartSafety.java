@@ -2,7 +2,6 @@ package dev.quorate.core.cluster;
 
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.StartRequest.Kind;
-import java.util.List;
 import java.util.Optional;
 
 /// The gate's question about the data: could a start lose writes? It could if the member would vote without
@@ -29,6 +28,26 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             case StartVerdict.Unsafe(_, var why, var instead) -> Optional.of(new Danger(why, instead, true));
             case StartVerdict.Unknown(var why, var instead) -> Optional.of(new Danger(why, instead, false));
         };
+    }
+
+    /// Why the data on a host must never vote again, whatever the other members do.
+    public enum Defect {
+        /// It is that of a member that was removed.
+        REMOVED,
+        /// etcd has begun anew in an emptied directory.
+        EMPTY,
+        /// It was copied there, and may be older than what the member has acknowledged.
+        COPIED
+    }
+
+    /// Returns nothing for a host without a log.
+    public Optional<Defect> defect() {
+        return seen.facts(host()).flatMap(HostView.Facts::data).flatMap(data -> data.wal().flatMap(log -> {
+            if (new Electorate(seen, start, log.cluster()).hasBegunAnew(data)) {
+                return Optional.of(Defect.EMPTY);
+            }
+            return isRemoved(log) ? Optional.of(Defect.REMOVED) : copied(data).map(_ -> Defect.COPIED);
+        }));
     }
 
     public StartVerdict verdict() {
@@ -78,6 +97,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
             return Optional.empty();
         }
         var isExpected = !seen.answered().isEmpty()
+&& seen.hosts().stream().map(HostView::address).allMatch(other -> seen.facts(other).isPresent() || start.givenUp().contains(other) || answers(other))
                 && seen.answered().stream().allMatch(this::expectsNewMember)
                 && seen.addresses().stream()
                         .filter(other -> !other.equals(host())
@@ -86,14 +106,17 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                                         .isPresent())
                         .filter(other ->
                                 seen.host(other).flatMap(Lineage::logOn).isPresent())
-                        .allMatch(other -> seen.answered().stream()
-                                .anyMatch(view -> view.endpoint().address().equals(other)));
+                        .allMatch(this::answers);
         return isExpected
                 ? Optional.empty()
                 : Optional.of(new StartVerdict.Unknown(
                         "The cluster has no quorum, and I cannot see that all running members expect " + host()
                                 + " as a new member. It could take the place of an earlier voter, without its data.",
                         "Bring back the quorum first. Ask `diagnose`."));
+    }
+
+    private boolean answers(Address host) {
+        return seen.answered().stream().anyMatch(view -> view.endpoint().address().equals(host));
     }
 
     private boolean expectsNewMember(EndpointView.Answered view) {
@@ -108,8 +131,7 @@ public record StartSafety(ClusterState seen, StartRequest start) {
                             + start.cluster().get() + ".",
                     "Keep etcd stopped there, delete nothing, and ask " + BotCommand.diagnose(host()) + ".");
         }
-        var listed = start.kind() == Kind.ALONE ? List.<Member>of() : members();
-        if (!listed.isEmpty() && listed.stream().noneMatch(member -> member.id().equals(log.member()))) {
+        if (start.kind() != Kind.ALONE && isRemoved(log)) {
             return unsafe(
                     "The data on " + host() + " belongs to member " + log.member()
                             + ", which is not in the member list.",
@@ -169,16 +191,8 @@ public record StartSafety(ClusterState seen, StartRequest start) {
         };
     }
 
-    /// Returns the member list. Without a quorum it counts only from a member that is not behind this one.
-    private List<Member> members() {
-        if (seen.health() instanceof ClusterHealth.Clear health) {
-            return health.members();
-        }
-        var own = Copy.on(host(), seen);
-        var isKnown = seen.answered().stream()
-                .anyMatch(view -> own.filter(Copy.of(view.status(), seen.lineage())::lacksCommittedOf)
-                        .isEmpty());
-        return isKnown ? seen.lastMemberList() : List.of();
+    private boolean isRemoved(HostView.WalIdentity log) {
+        return Membership.of(seen).lacks(log.member(), Copy.on(host(), seen));
     }
 
     private Address host() {

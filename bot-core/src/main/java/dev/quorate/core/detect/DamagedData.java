@@ -84,6 +84,11 @@ final class DamagedData implements HostCause {
         return damage(host).isPresent();
     }
 
+    /// Whether the finding is about data from which etcd cannot start, not even by force.
+    static boolean barsRecovery(Finding finding) {
+        return List.of(DAMAGED_DATABASE, MISSING_DATABASE, DAMAGED_LOG).contains(finding.code());
+    }
+
     static boolean isOnlyInLog(ExaminedHost host) {
         return damage(host).filter(found -> found.code().equals(DAMAGED_LOG)).isPresent();
     }

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.finding.Clue;
@@ -62,11 +63,10 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
                 .findFirst();
     }
 
-    /// Whether etcd should run here. Without a quorum nobody tells the member list, so the configuration counts.
+    /// Whether etcd should run here. If no member list is known, the configuration counts.
     boolean isMember() {
-        return quorum().isPresent()
-                ? member().isPresent()
-                : endpoints().findAny().isPresent();
+        var members = seen.lastMemberList();
+        return members.isEmpty() ? endpoints().findAny().isPresent() : members.stream().anyMatch(member -> member.isAt(address()));
     }
 
     /// Whether its etcd takes part in a quorum.
@@ -99,6 +99,11 @@ record ExaminedHost(ClusterState seen, ClusterHealth health, HostView.Reached vi
     /// Returns the gate's verdict on a start from the data that it has.
     StartVerdict startVerdict() {
         return StartGate.forecast(StartRequest.toRejoin(address(), seen), seen);
+    }
+
+    /// Why the gate would never let its data vote again.
+    Optional<StartSafety.Defect> defect() {
+        return new StartSafety(seen, StartRequest.toRejoin(address(), seen)).defect();
     }
 
     /// The size of its database.

@@ -1,6 +1,7 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
@@ -13,7 +14,9 @@ import dev.quorate.core.finding.Subject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+
 /// What one look adds up to. Detectors each see their own cause; here they are weighed against each other, so that
 /// following the first cure is never worse than doing nothing.
 
@@ -42,7 +45,7 @@ public final class Findings {
         found.removeIf(finding -> Backlog.isPartOfPause(finding, all));
         var quorum = new LostQuorum(seen, List.copyOf(found)).finding().filter(_ -> !isPaused(seen, all));
         quorum.ifPresent(found::add);
-        var weighed = seen.exam().underWay().map(run -> beside(run, found)).orElse(found);
+        var weighed = seen.exam().underWay().map(run -> beside(run, found)).orElseGet(() -> together(found));
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
         return weighed.stream()
                 .map(finding -> finding.layer() == Layer.DATA && !mayReplace
@@ -97,12 +100,45 @@ public final class Findings {
     /// What a run has stopped, emptied or added is no fault, and no other plan can run beside it. Only a cause on a
     /// host or with the bot still counts, since it may be why the run has halted.
     private static List<Finding> beside(OpenRun run, List<Finding> found) {
-        return found.stream()
+        var causes = found.stream()
                 .filter(finding -> run.hosts().isEmpty() || !isExplainedBy(run, finding))
-                .map(finding -> finding.code().equals(OwnRun.HALTED)
-                        ? finding
-                        : finding.keeping(cure -> !(cure instanceof Cure.Command)))
                 .toList();
+        return causes.stream()
+                .map(finding -> finding.withCures(
+                        finding.code().equals(OwnRun.HALTED) ? new StandingRun(run, causes).cures() : byHand(finding.cures())))
+                .toList();
+    }
+
+    private static List<Cure> byHand(List<Cure> cures) {
+        return cures.stream()
+                .flatMap(cure -> cure instanceof Cure.Choice choice ? choice.yes().stream() : Stream.of(cure))
+                .filter(Cure.ByHand.class::isInstance)
+                .toList();
+    }
+
+    /// etcd adds no member while a voter is down, so members that have lost their data are replaced in one plan.
+    private static List<Finding> together(List<Finding> found) {
+        var hosts = found.stream().flatMap(finding -> toReplace(finding).stream()).distinct().sorted().toList();
+        if (hosts.size() < 2) {
+            return found;
+        }
+        var cure = new Cure.Command(
+                "Replace " + LostQuorum.names(hosts) + " in one plan. They get their data from the others.",
+                BotCommand.replace(hosts, List.of()));
+        return found.stream()
+                .map(finding -> toReplace(finding).isPresent() ? finding.withCures(List.of(cure)) : finding)
+                .toList();
+    }
+
+    private static Optional<Address> toReplace(Finding finding) {
+        return finding.subject() instanceof Subject.Host(var host)
+                        && finding.matters()
+                        && !finding.code().equals(DifferentData.DIFFERS)
+                        && finding.cures().size() == 1
+                        && finding.commands().contains(BotCommand.replace(host).typed())
+                        && finding.layer() == Layer.DATA
+                ? Optional.of(host)
+                : Optional.empty();
     }
 
     private static boolean isExplainedBy(OpenRun run, Finding finding) {
@@ -134,6 +170,7 @@ public final class Findings {
         if (finding.code().equals(LostQuorum.WAITING)) {
             return 4;
         }
-        return finding.layer() == Layer.UNKNOWN ? 3 : 2;
+        // A host may never come back, so what a plan can cure does not wait for it.
+        return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHost.CODE) ? 3 : 2;
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.HostFocus;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
+import dev.quorate.core.cluster.StartSafety;
 import dev.quorate.core.cluster.Stray;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
 /// The data on a host is not that of a present member: it is of a removed one, or of another cluster.
 
 final class ForeignData implements HostCause {
-    private static final Pattern REMOVED =
+    static final Pattern REMOVED =
             Pattern.compile("has been permanently removed|data-dir used by this member must be removed");
     private static final Pattern MISMATCH = Pattern.compile("cluster ID mismatch");
     private static final Code OF_REMOVED = new Code(
@@ -44,6 +45,20 @@ final class ForeignData implements HostCause {
 
     @Override
     public Optional<Finding> on(ExaminedHost host) {
+        return host.quorum().isPresent() ? withQuorum(host) : withoutQuorum(host);
+    }
+
+    /// The last member list tells, and so does etcd's own complaint.
+    private static Optional<Finding> withoutQuorum(ExaminedHost host) {
+        var isRemoved = host.defect().equals(Optional.of(StartSafety.Defect.REMOVED))
+                || host.lastStart().find(REMOVED).filter(line -> DamagedData.isAboutPresentFiles(line, host)).isPresent();
+        return host.data()
+                .flatMap(DataDirectory::wal)
+                .filter(_ -> isRemoved && host.isMember())
+                .map(log -> ofRemoved(host, log));
+    }
+
+    private static Optional<Finding> withQuorum(ExaminedHost host) {
         return host.quorum()
                 .flatMap(clear -> host.data().flatMap(DataDirectory::wal).flatMap(log -> {
                     if (!log.cluster().equals(clear.id())) {

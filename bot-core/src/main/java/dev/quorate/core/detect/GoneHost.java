@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Spares;
@@ -12,44 +11,54 @@ import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
 
-/// The cures for a member whose host is gone for good. No look can tell that from a host that is only off, so they
-/// follow the advice to bring the host back, and get no button.
+/// The cures for a member whose host does not answer. No look can tell a host that is off from one that is gone for
+/// good, so a person is asked.
 final class GoneHost {
-
     private GoneHost() {}
 
-    /// None without a quorum, and none if the member lives or its data was seen at another address.
-    static List<Cure> cures(Address host, ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)
-                || new Copies(seen, clear).lost().isPresent()) {
-            return List.of();
-        }
-        var gone = clear.voters().stream()
-                .filter(voter -> isGone(voter, clear, seen))
-                .map(Member::where)
-                .sorted()
-                .toList();
-        if (!gone.contains(host.value())) {
-            return List.of();
-        }
-        var spares =
-                Spares.in(seen).stream().limit(gone.size()).map(Address::value).toList();
-        var areOthersUp =
-                clear.healthyVoters().size() + gone.size() == clear.members().size();
-        var only =
-                "Only if " + String.join(" and ", gone) + (gone.size() == 1 ? " is" : " are") + " gone for good, ask ";
-        return List.of(new Cure.ByHand(
-                spares.size() == gone.size() && areOthersUp
-                        ? only + "`replace member " + String.join(",", gone) + " with " + String.join(",", spares)
-                                + "`."
-                        : only + BotCommand.remove(host) + ". Later, `add member` brings in a new host."));
+    static String question(List<Address> hosts) {
+        return (hosts.size() == 1 ? "Is " : "Is one of ") + LostQuorum.names(hosts) + " coming back?";
     }
 
-    private static boolean isGone(Member voter, ClusterHealth.Clear clear, ClusterState seen) {
-        return seen.answeringAs(voter.id()).isEmpty()
-                && !voter.id().equals(clear.leader())
-                && seen.host(new Address(voter.where())).orElse(null) instanceof HostView.Unreached host
-                && (host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT)
-                && Whereabouts.of(seen, clear.id(), voter).isEmpty();
+    static List<Cure> bringingBack(List<Address> hosts) {
+        return List.of(new Cure.ByHand("Check the power and the network of " + LostQuorum.names(hosts)
+                + ", as in the console of the hypervisor or cloud. "));
+    }
+
+    /// There is no choice without a quorum, where [LostQuorum] asks, or if the member lives or its data was seen at
+    /// another address.
+    static List<Cure> cures(Address host, ClusterState seen) {
+        var back = bringingBack(List.of(host));
+        return seen.health() instanceof ClusterHealth.Clear clear
+                ? clear.members().stream()
+                        .filter(member -> member.address().equals(host) && isGone(member, clear, seen))
+                        .findFirst()
+                        .map(_ -> List.<Cure>of(new Cure.Choice(question(List.of(host)), back, List.of(without(host, clear, seen)))))
+                        .orElse(back)
+                : back;
+    }
+
+    /// etcd adds no member while another voter is down.
+    private static Cure without(Address host, ClusterHealth.Clear clear, ClusterState seen) {
+        var isOnlyOne = clear.healthyVoters().size() + 1 == clear.members().size() && clear.learners().isEmpty();
+        return Spares.in(seen).stream()
+                .filter(_ -> isOnlyOne)
+                .findFirst()
+                .map(spare -> new Cure.Command("Give its place to " + spare + ".", BotCommand.replace(host, spare)))
+                .orElseGet(() -> new Cure.Command(
+                        "Remove its member. You can add another host afterwards.", BotCommand.remove(host)));
+    }
+
+    private static boolean isGone(Member member, ClusterHealth.Clear clear, ClusterState seen) {
+        return seen.answeringAs(member.id()).isEmpty()
+                && !member.id().equals(clear.leader())
+                && Whereabouts.of(seen, clear.id(), member).isEmpty();
+    }
+
+    /// Whether neither SSH nor etcd answers there.
+    static boolean isAway(Address host, ClusterState seen) {
+        return seen.host(host).orElse(null) instanceof HostView.Unreached gone
+                && (gone.obstacle() == HostView.Obstacle.TIMEOUT || gone.obstacle() == HostView.Obstacle.UNREACHABLE)
+                && seen.answered().stream().noneMatch(view -> view.endpoint().address().equals(host));
     }
 }

@@ -5,10 +5,6 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
-import dev.quorate.core.cluster.EndpointView;
-import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -68,33 +64,17 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                     .shownBy(Clue.read(seen.at(), "the data on " + growing.getFirst() + " grows"))
                     .curedBy(new Cure.ByHand("Stop nothing. Check the network from my host to etcd's client ports.")));
         }
-        var members = members();
+        var members = seen.voterHosts().stream().distinct().sorted().toList();
         var majority = members.size() / 2 + 1;
         var withoutData = members.stream().filter(this::lacksData).toList();
-        var away = members.stream().filter(this::isAway).toList();
+        var away = members.stream().filter(new LastResort(seen).away()::contains).toList();
         var others = members.stream()
                 .filter(host -> !withoutData.contains(host) && !away.contains(host))
                 .toList();
         if (members.size() - withoutData.size() < majority) {
-            return Optional.of(lost(withoutData, others, away));
+            return Optional.of(lost(withoutData, away));
         }
-        return Optional.of(others.size() < majority && !others.isEmpty() ? away(away, others) : waiting());
-    }
-
-    /// The voters as a member lists them, or else the configured endpoints.
-    private List<Address> members() {
-        return seen.answered().stream()
-                .flatMap(view ->
-                        view.reading() instanceof EndpointView.NotCurrent(_, var listed) && !listed.isEmpty()
-                                ? Stream.of(listed)
-                                : Stream.empty())
-                .findFirst()
-                .map(listed -> listed.stream().filter(Member::voter).map(member -> new Address(member.where())))
-                .orElseGet(() ->
-                        seen.endpoints().stream().map(view -> view.endpoint().address()))
-                .distinct()
-                .sorted()
-                .toList();
+        return Optional.of(others.size() < majority && away.size() < members.size() ? away(away) : waiting(away));
     }
 
     private boolean lacksData(Address host) {
@@ -103,17 +83,12 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                         .noneMatch(finding -> finding.isOn(host) && finding.layer() == Layer.HOST && finding.matters());
     }
 
-    private boolean isAway(Address host) {
-        return seen.host(host).orElse(null) instanceof HostView.Unreached gone
-                && (gone.obstacle() == HostView.Obstacle.TIMEOUT || gone.obstacle() == HostView.Obstacle.UNREACHABLE)
-                && seen.answered().stream()
-                        .noneMatch(view -> view.endpoint().address().equals(host));
-    }
-
-    private Finding waiting() {
+    private Finding waiting(List<Address> away) {
         var finding = WAITING.inCluster("The cluster has no quorum.").shownBy(copies());
         if (found.stream().anyMatch(Finding::matters)) {
-            return finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
+            return isStartBarred()
+                    ? rebuilt(finding.meaning(EFFECT + " A start of single members could lose writes."), away)
+                    : finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
         }
         return finding.meaning(EFFECT
                         + " The members run, and I do not know why they elect no leader. The usual causes are"
@@ -126,59 +101,72 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                         .toList());
     }
 
-    private Finding away(List<Address> away, List<Address> others) {
-        return HOSTS_AWAY
-                .inCluster("There is no quorum, because I reach neither etcd nor SSH on " + names(away) + ".")
-                .shownBy(copies())
-                .meaning(EFFECT
-                        + " Either the hosts are down, or the network is split and they still serve clients."
-                        + " Their console tells which.")
-                .curedBy(
-                        new Cure.ByHand("Bring back " + names(away) + " if you can. That loses nothing."),
-                        new Cure.ByHand("Only if they are gone for good, ask " + BotCommand.recover(furthest(others))
-                                + ". Writes that never reached it will be lost."));
+    /// Whether the gate keeps a member down whose data is needed, and no member can be started instead.
+    private boolean isStartBarred() {
+        var stopped = found.stream().filter(one -> one.matters() && one.layer() == Layer.PROCESS).toList();
+        return !stopped.isEmpty() && stopped.stream().allMatch(one -> one.cures().isEmpty());
     }
 
-    private Finding lost(List<Address> withoutData, List<Address> others, List<Address> away) {
-        var finding = LOST.inCluster("The quorum cannot return by itself: the data on " + names(withoutData)
-                        + " is gone or damaged.")
-                .shownBy(copies());
-        if (!others.isEmpty()) {
-            var survivor = furthest(others);
-            return finding.meaning(EFFECT + " Writes that never reached " + survivor + " will be lost."
-                            + (away.isEmpty()
-                                    ? ""
-                                    : " First bring back " + names(away) + " if you can, because it may have more."))
-                    .curedBy(new Cure.Command(
-                            "Rebuild the cluster from the furthest data that I could read:",
-                            BotCommand.recover(survivor)));
-        }
-        if (!away.isEmpty()) {
-            return finding.meaning(EFFECT)
-                    .curedBy(new Cure.ByHand(
-                            "Bring back " + names(away) + " if you can. It may have the only data that is left."));
-        }
-        if (found.stream()
-                .anyMatch(one -> one.layer() == Layer.DATA && !one.commands().isEmpty())) {
-            return finding;
-        }
-        return seen.snapshot()
-                .map(snapshot -> finding.meaning(EFFECT + " My newest snapshot is from " + Utc.day(snapshot.at())
-                                + ". Writes since then will be lost.")
-                        .curedBy(new Cure.Command(
-                                "Restore it. The damaged data is set aside:", BotCommand.RESTORE_LATEST)))
-                .orElseGet(() -> finding.meaning(EFFECT + " I have no snapshot of this cluster.")
-                        .curedBy(new Cure.ByHand(
-                                "Delete nothing. Restore a backup of your own with `etcdutl snapshot restore`.")));
+    private Finding away(List<Address> away) {
+        var isSilent = away.stream().allMatch(host -> GoneHost.isAway(host, seen));
+        var finding = isSilent
+                ? HOSTS_AWAY
+                        .inCluster("There is no quorum, because I reach neither etcd nor SSH on " + names(away) + ".")
+                        .meaning(EFFECT + " Either the hosts are down, or the network is split and they still serve clients."
+                                + " Their console tells which.")
+                : HOSTS_AWAY
+                        .inCluster("There is no quorum without " + names(away) + ", where etcd does not run.")
+                        .meaning(EFFECT);
+        return rebuilt(finding.shownBy(copies()), away);
     }
 
-    /// A recovery is refused while any host has more, also one whose log is damaged. Among equals, `among` comes first.
-    private Address furthest(List<Address> among) {
-        var hosts = Stream.concat(among.stream(), seen.addresses().stream().filter(host -> !seen.isRetired(host)))
-                .distinct()
-                .toList();
-        var best = Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).getFirst();
-        return among.stream().anyMatch(host -> Copy.on(host, seen).isPresent()) ? best : among.getFirst();
+    private Finding lost(List<Address> withoutData, List<Address> away) {
+        return rebuilt(
+                LOST.inCluster("The quorum cannot return by itself: the data on " + names(withoutData) + " is gone or damaged.")
+                        .shownBy(copies())
+                        .meaning(EFFECT),
+                away);
+    }
+
+    /// Adds the recovery or the restore. A host that is away may have more than either, so it is asked for first.
+    private Finding rebuilt(Finding finding, List<Address> away) {
+        var cures = rebuilding();
+        if (away.isEmpty()) {
+            return finding.curedBy(cures);
+        }
+        return finding.curedBy(new Cure.Choice(GoneHost.question(away), bringingBack(away), cures));
+    }
+
+    private List<Cure> bringingBack(List<Address> away) {
+        var silent = away.stream().filter(host -> GoneHost.isAway(host, seen)).toList();
+        return silent.isEmpty()
+                ? found.stream()
+                        .filter(one -> one.isOn(away.getFirst()) && one.layer() == Layer.HOST && !one.cures().isEmpty())
+                        .findFirst()
+                        .map(Finding::cures)
+                        .orElse(List.of(new Cure.ByHand("Put etcd's unit or manifest back on " + names(away) + ". That loses nothing.")))
+                : GoneHost.bringingBack(silent);
+    }
+
+    private List<Cure> rebuilding() {
+        var resort = new LastResort(seen);
+        var survivor = resort.survivor().filter(host -> found.stream().noneMatch(one -> one.isOn(host) && DamagedData.barsRecovery(one)));
+        var snapshot = resort.snapshot(survivor);
+        if (survivor.isPresent() && snapshot.isEmpty()) {
+            return List.of(new Cure.Command(
+                    "Rebuild the cluster from " + survivor.get() + ", which has the newest data that I could read. Writes that never reached it will be lost.",
+                    resort.recovery(survivor.get())));
+        }
+        var restore = snapshot.<Cure>map(one -> new Cure.Command(
+                        "Restore the snapshot of " + Utc.day(one.at()) + ". Writes since then will be lost, and what is on the hosts is set aside.",
+                        resort.restore(one)))
+                .orElseGet(() -> new Cure.ByHand(
+                        "I have no snapshot of this cluster. Delete nothing. If a data-dir was changed, the data may lie at the old place, which this finds on each host. Otherwise restore a backup of your own with `etcdutl snapshot restore`.",
+                        "find / -path '*/member/snap/db' -not -path '/proc/*'"));
+        var salvage = found.stream()
+                .filter(one -> one.layer() == Layer.DATA && survivor.isEmpty())
+                .flatMap(one -> one.cures().stream());
+        return Stream.concat(salvage, Stream.of(restore)).toList();
     }
 
     private List<Clue> copies() {
@@ -189,7 +177,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
                         seen.at(), held.stream().map(Copies.Held::words).collect(Collectors.joining(", "))));
     }
 
-    private static String names(List<Address> hosts) {
+    static String names(List<Address> hosts) {
         return hosts.stream().map(Address::value).collect(Collectors.joining(" and "));
     }
 }

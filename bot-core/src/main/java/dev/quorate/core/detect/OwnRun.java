@@ -72,21 +72,12 @@ final class OwnRun implements Detector {
             case RUNNING ->
                 Optional.of(RUNNING.at(new Subject.Bot(), plan + " is running " + run.where() + ".")
                         .as(run.hosts().isEmpty() ? Severity.NOTE : Severity.WARNING));
-            case STOPPED ->
-                Optional.of(standing(run, plan + " was stopped")
-                        .curedBy(
-                                new Cure.Command("Let the plan finish.", BotCommand.resume(run)),
-                                abort(run, "Or undo the plan.")));
-            case HALTED ->
-                Optional.of(standing(run, plan + " has halted")
-                        .curedBy(
-                                new Cure.Command("Try that step again.", BotCommand.retry(run)),
-                                abort(run, "Or undo the plan.")));
-            case STUCK ->
-                Optional.of(standing(run, plan + " has halted").curedBy(abort(run, "The plan cannot go on. End it.")));
+            case STOPPED -> Optional.of(standing(run, plan + " was stopped"));
+            case HALTED, HALTED_AGAIN, STUCK -> Optional.of(standing(run, plan + " has halted"));
         };
     }
 
+    /// Its cures depend on the other findings, so [StandingRun] adds them.
     private static Finding standing(OpenRun run, String what) {
         var hosts = run.hosts().stream().map(Address::value).sorted().toList();
         return HALTED.at(new Subject.Bot(), what + " at " + run.where() + ".")
@@ -97,7 +88,5 @@ final class OwnRun implements Detector {
                 .meaning(("No other plan can run until it ends. " + run.abort()).strip());
     }
 
-    private static Cure abort(OpenRun run, String words) {
-        return new Cure.Command(words, BotCommand.abort(run));
-    }
+    
 }

@@ -100,7 +100,7 @@ final class StoppedUnit implements HostCause {
                         .curedBy(start);
             case StartVerdict.Unsafe(var reason, var why, var instead) ->
                 switch (reason) {
-                    case DATA -> finding.meaning(why).curedBy(new Cure.ByHand(instead));
+                    case DATA -> finding.meaning(why + " Keep etcd stopped there.");
                     case SETTINGS ->
                         finding.meaning(intact + " " + why)
                                 .curedBy(new Cure.ByHand(instead), cures.start("Then start etcd."));

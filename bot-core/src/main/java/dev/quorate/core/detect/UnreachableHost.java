@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
@@ -16,11 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// A member's host answers neither over SSH nor at etcd's port, while others do.
 
 final class UnreachableHost implements Detector {
     private static final Duration RECENT = Duration.ofMinutes(1);
-    private static final Code CODE = new Code(
+    static final Code CODE = new Code(
             "host-unreachable",
             Layer.HOST,
             Severity.WARNING,
@@ -51,8 +51,8 @@ final class UnreachableHost implements Detector {
     }
 
     private static boolean isMember(Address host, ClusterState seen) {
-        return !(seen.health() instanceof ClusterHealth.Clear clear)
-                || clear.members().stream().anyMatch(member -> member.isAt(host));
+        var members = seen.lastMemberList();
+        return members.isEmpty() || members.stream().anyMatch(member -> member.isAt(host));
     }
 
     /// Who objects to a certificate or a password is there. Who is behind a closed tunnel was not asked.
@@ -80,8 +80,7 @@ final class UnreachableHost implements Detector {
                                 ? "The host may be down, or only cut off from me."
                                 : "The other members cannot reach it either.")
                         + " Its data is probably still there, and it catches up by itself when it is back.")
-                .curedBy(new Cure.ByHand(
-                        "Check the power and the network of " + at + ", as in the console of its hypervisor or cloud."))
+                
                 .curedBy(GoneHost.cures(at, seen));
     }
 

@@ -1,16 +1,18 @@
 package dev.quorate.core.detect;
 
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView.DataDirectory;
 import dev.quorate.core.cluster.HostView.UnitFacts;
 import dev.quorate.core.finding.Code;
-import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// A member that has run before has lost its data, or has an older copy of it. It cannot come back under its id,
 /// because it has forgotten what it acknowledged.
 
@@ -52,7 +54,7 @@ final class WipedData implements HostCause {
                 || host.member().filter(member -> !member.started()).isPresent()) {
             return Optional.empty();
         }
-        return empty(host).or(() -> forgotten(host)).map(new DataCures(host)::complete);
+        return empty(host).or(() -> forgotten(host)).or(() -> unfit(host)).map(new DataCures(host)::complete);
     }
 
     private static Optional<String> aside(DataDirectory data) {
@@ -79,7 +81,7 @@ final class WipedData implements HostCause {
                                         .map(name -> " Somebody has set " + name + " aside there.")
                                         .orElse("")))
                         .shownBy(host.lastStart().clues(REFUSED))
-                        .curedBy(host.quorum().isPresent() ? List.of() : List.of(search(host))));
+                        );
     }
 
     /// A script may name another directory than the settings do. And an etcd that has come up has its data open, even
@@ -92,11 +94,7 @@ final class WipedData implements HostCause {
                         && host.lastStart().lines().isEmpty());
     }
 
-    private static Cure search(ExaminedHost host) {
-        return new Cure.ByHand(
-                "If its data-dir was changed, the data may lie at the old place. Search on " + host.address() + ".",
-                "find / -path '*/member/snap/db' -not -path '/proc/*'");
-    }
+    
 
     private static Optional<Finding> forgotten(ExaminedHost host) {
         return host.lastStart()
@@ -111,5 +109,20 @@ final class WipedData implements HostCause {
                                         host.address(),
                                         "etcd is down on " + host.address() + " because its data is an older copy."))
                         .shownBy(line.clue()));
+    }
+
+    /// etcd need not have complained: it may be stopped, or wait for a quorum. Data that the cluster lacks is no
+    /// such case, however it got there.
+    private static Optional<Finding> unfit(ExaminedHost host) {
+        var at = host.address();
+        var data = Copy.on(at, host.seen()).map(copy -> host.read("Its data has " + copy.words() + ".")).stream().toList();
+        return host.defect()
+                .filter(_ -> host.standing().filter(Copies::isUnique).isEmpty())
+                .flatMap(defect -> switch (defect) {
+                    case EMPTY -> Optional.of(WIPED.on(at, "The data of " + at + " is gone: etcd began anew there with an empty log."));
+                    case COPIED -> Optional.of(OLDER.on(at, "The data of " + at + " is a copy, and may lack writes that the member has acknowledged."));
+                    case REMOVED -> Optional.empty();
+                })
+                .map(finding -> finding.shownBy(data).shownBy(host.lastStart().clues(ForeignData.REMOVED)));
     }
 }

@@ -1,13 +1,11 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.approval.Origin;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Request;
 import dev.quorate.core.backup.SnapshotSupply;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Distribution;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
@@ -42,6 +40,7 @@ import java.util.stream.Stream;
 /// Turns an ask into a posted plan: who asks, which cluster is meant, what its state is, and what would be done.
 final class Asks {
     private final Parts parts;
+    private final Planning planning;
     private final Rooms rooms;
     private final Doubles doubles;
     private final Ledger ledger;
@@ -51,6 +50,7 @@ final class Asks {
 
     Asks(Parts parts, Rooms rooms, Doubles doubles, Ledger ledger, Notifier notifier, EndpointChooser endpointChooser) {
         this.parts = parts;
+        planning = new Planning(parts.runbooks());
         this.rooms = rooms;
         this.doubles = doubles;
         this.ledger = ledger;
@@ -90,7 +90,7 @@ final class Asks {
         var seen = look(queue, wanted);
         var denials = new EarlierDenials(ledger, parts.clock());
         switch (supplied.on(plan(wanted, person.map(Person::name).orElse("nobody"), queue, seen))) {
-            case Refusal refusal -> explain(incoming, refusal, seen, person.isPresent());
+            case Refusal refusal -> explain(incoming, refusal, queue, seen, person.isPresent());
             case Plan plan when wanted.preview() -> preview(incoming, denials.on(plan, incoming.text()));
             case Plan plan -> propose(incoming, denials.on(plan, incoming.text()), queue);
         }
@@ -119,19 +119,25 @@ final class Asks {
     /// Hashes come later, and only where they can help.
     private ClusterState look(RunQueue queue, ParsedCommand.Wanted wanted) throws InterruptedException {
         var details = EnumSet.of(Detail.ALL_STORED_DATA, Detail.CAUSES);
-        parts.runbooks().stream()
-                .filter(known -> known.name().equals(wanted.runbook()))
-                .forEach(known -> details.addAll(known.details()));
+        details.addAll(planning.runbook(wanted).details());
         details.remove(Detail.HASHES);
         return new Observer(queue.cluster(), parts.clock()).look(details);
     }
 
-    private void explain(Incoming incoming, Refusal refusal, ClusterState seen, boolean mayReadLogs) {
-        var findings = Findings.in(seen).stream()
+    private void explain(Incoming incoming, Refusal refusal, RunQueue queue, ClusterState look, boolean mayReadLogs) {
+        var inventory = queue.cluster().inventory();
+        var seen = OpenRuns.in(past().recall(look, inventory), ledger);
+        var advisor = new Advisor(planning.of(inventory), seen);
+        var advice = advisor.advice();
+        var findings = advice.findings().stream()
                 .filter(Finding::matters)
                 .map(finding -> mayReadLogs ? finding : finding.withoutLogs())
                 .toList();
-        notifier.tell(incoming.place(), new Notice.Refused(refusal, Notice.Audience.ROOM, findings));
+        notifier.tell(incoming.place(), new Notice.Refused(advisor.completed(refusal, advice), Notice.Audience.ROOM, findings));
+    }
+
+    private FurthestSeen past() {
+        return new FurthestSeen(parts.store().sightings(), ledger.lineages());
     }
 
     Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
@@ -140,10 +146,7 @@ final class Asks {
 
     private Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue, ClusterState seen)
             throws InterruptedException {
-        var runbook = parts.runbooks().stream()
-                .filter(known -> known.name().equals(wanted.runbook()))
-                .findFirst()
-                .orElseThrow();
+        var runbook = planning.runbook(wanted);
 
         if (!wanted.preview()) {
             doubles.compare(queue, seen.fingerprint());
@@ -152,17 +155,10 @@ final class Asks {
                 return taken.get();
             }
         }
-        var remembered = new FurthestSeen(parts.store().sightings(), ledger.lineages())
-                .in(seen, queue.cluster().inventory());
-        var another = AnotherCluster.refusal(remembered)
-                .or(() -> queue.cluster()
-                        .inventory()
-                        .manager()
-                        .or(() -> manager(seen))
-                        .filter(_ -> runbook.touchesMembers())
-                        .map(manager -> managed(manager, runbook.name(), seen)));
-        if (another.isPresent()) {
-            return another.get();
+        var remembered = past().in(seen, queue.cluster().inventory());
+        var objection = Planning.objection(runbook, queue.cluster().inventory(), remembered);
+        if (objection.isPresent()) {
+            return objection.get();
         }
         var ask = new Ask(
                 wanted.runbook(),
@@ -188,22 +184,7 @@ final class Asks {
                 : tried;
     }
 
-    /// One host is enough to identify the distribution for all, including those that are down.
-    static Optional<Distribution> manager(ClusterState seen) {
-        return seen.hosts().stream()
-                .flatMap(host -> host.seen().stream())
-                .flatMap(facts -> facts.owner() instanceof HostView.Foreign(var name)
-                        ? Distribution.named(name).stream()
-                        : Stream.empty())
-                .findFirst();
-    }
-
-    private static Refusal managed(Distribution manager, String runbook, ClusterState seen) {
-        return new Refusal(
-                "I planned nothing for " + seen.name() + ".",
-                "Its etcd is run by " + manager.word() + ", which would undo my changes.",
-                manager.instead(runbook, seen.health() instanceof ClusterHealth.Clear));
-    }
+    
 
     private void preview(Incoming incoming, Plan plan) {
         var proposed = new Entry(

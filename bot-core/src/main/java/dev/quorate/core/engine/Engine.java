@@ -105,11 +105,12 @@ public final class Engine implements MessageHandler, AutoCloseable {
                 ledger);
         var notebook = new Notebook(parts.store().outbox());
         var quiets = new Quiets(notebook, clock);
+        var planning = new Planning(parts.runbooks());
         watch = new Watch(
                 rooms.queues().stream().map(RunQueue::cluster).toList(),
                 watching,
                 new Surroundings(
-                        remembering, name -> OpenRuns.of(name, ledger), notifier::tell, notebook, people, clock),
+                        remembering, name -> OpenRuns.of(name, ledger), planning::of, notifier::tell, notebook, people, clock),
                 quiets);
         var checkups =
                 new Checkups(seen -> remembering.apply(seen.with(seen.exam().after(watch.past(seen.name())))), clock);

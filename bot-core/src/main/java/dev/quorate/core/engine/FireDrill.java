@@ -4,7 +4,6 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.observe.Observer;
@@ -80,11 +79,11 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
     /// `lineage` is what the record knows of the cluster's ids, if it can be read.
     public Result of(Watched cluster, ClusterState look, Optional<Lineage> lineage) throws InterruptedException {
         var seen = lineage.map(look::with).orElse(look);
-        var manager = cluster.inventory().manager().or(() -> Asks.manager(seen));
+        var manager = Planning.manager(cluster.inventory(), seen);
         if (manager.isPresent()) {
             return new Managed(manager.get());
         }
-        if (seen.hosts().stream().anyMatch(FireDrill::hasNoLogin)) {
+        if (seen.hosts().stream().anyMatch(Planning::hasNoLogin)) {
             return new NoLogin();
         }
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
@@ -96,9 +95,7 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
                 : new Tried(health, tried(cluster, supposed(new Supposing(seen, health))));
     }
 
-    private static boolean hasNoLogin(HostView host) {
-        return host instanceof HostView.Unreached unreached && unreached.obstacle() == HostView.Obstacle.NOT_CONFIGURED;
-    }
+    
 
     private static List<Supposed> supposed(Supposing supposing) {
         var health = supposing.health();

@@ -1,10 +1,12 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.notice.DriftText;
 import dev.quorate.core.notice.HaltedRunText;
@@ -12,6 +14,7 @@ import dev.quorate.core.notice.LogQuote;
 import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.run.Absence;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Entry;
@@ -34,7 +37,7 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
     boolean failed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
-        diagnose(progress, seen);
+        var step = diagnose(progress, seen, !hopeless);
         var quote = LogQuote.heard(ledger.journal().entries(run), progress.mark())
                 .or(() -> LogQuote.seen(seen, suspects(progress, seen)))
                 .orElse("");
@@ -42,7 +45,8 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 Sentences.lines(
                         progress.mark() + " failed: " + Sentences.ended(progress.last()) + quote,
                         HaltedRunText.of(progress)),
-                !hopeless);
+                !hopeless,
+                step);
     }
 
     boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)
@@ -69,15 +73,15 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
             return takeBack();
         }
 
-        if (progress.touched()) {
-            diagnose(progress, seen);
-        }
         var why = "The cluster changed after the plan was made: " + DriftText.of(strange, progress.baseline()) + "."
                 + unreached(progress, seen)
                 + LogQuote.seen(seen, suspects(progress, seen)).orElse("");
-        return (Drift.isForGood(strange) && progress.touched())
-                ? needsPerson(Sentences.lines(why, HaltedRunText.of(progress)), false)
-                : halt(progress, why);
+        if (!progress.touched()) {
+            return halt(progress, why);
+        }
+        var retryCanWork = !Drift.isForGood(strange);
+        return needsPerson(
+                Sentences.lines(why, HaltedRunText.of(progress)), retryCanWork, diagnose(progress, seen, retryCanWork));
     }
 
     /// Whether the bot has been away since the run last acted.
@@ -95,18 +99,22 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 : close(why + " Nothing was changed. Ask again for a new plan.");
     }
 
-    /// Records the causes that a person has to cure before the run can go on.
-    private void diagnose(Progress progress, ClusterState seen) throws InterruptedException {
-        var causes = Findings.in(OpenRuns.halting(closer.with(Set.of(Detail.CAUSES), seen), progress)).stream()
+    /// Records the causes that a person has to cure before the run can go on, and returns the next step.
+    private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
+        var examined = OpenRuns.halting(closer.with(Set.of(Detail.CAUSES), seen), progress, retryCanWork, ledger);
+        var advice = new Advisor(Planner.NONE, examined).advice();
+        var causes = advice.findings().stream()
                 .filter(finding -> finding.matters()
                         && !Findings.isOwnRun(finding)
                         && finding.layer() != Layer.UNKNOWN
                         && finding.layer() != Layer.CLUSTER)
                 .limit(MOST_FINDINGS)
-                .toList();
+.map(finding -> finding.withCures(List.of()))
+.toList();
         if (!causes.isEmpty()) {
             ledger.append(run, new RunEvent.Diagnosed(causes));
         }
+        return "\n" + FindingText.inOneText(advice.rows());
     }
 
     /// Undoes the steps of a plan whose reason is gone.
@@ -122,20 +130,20 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
 
     /// Halts an undo for good. The next `abort` leaves everything as it is.
     boolean cannotUndo(String why) {
-        return needsPerson(why, false);
+        return needsPerson(why, false, "");
     }
 
     boolean needsPerson(String why) {
-        return needsPerson(why, true);
+        return needsPerson(why, true, "");
     }
 
-    private boolean needsPerson(String why, boolean retryCanWork) {
+    private boolean needsPerson(String why, boolean retryCanWork, String nextStep) {
         var progress = ledger.progress(run);
         var abort = HaltedRunText.ofAbort(progress);
         var text = Sentences.lines(
                 why + HaltedRunText.ofKubelets(progress) + (retryCanWork ? "" : " Retrying will not help."),
                 abort.isEmpty() ? "`abort` ends the run." : abort);
-        ledger.append(run, new RunEvent.NeedsPerson(text, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
+        ledger.append(run, new RunEvent.NeedsPerson(text + nextStep, retryCanWork ? List.of("retry", "abort") : List.of("abort")));
         return false;
     }
 

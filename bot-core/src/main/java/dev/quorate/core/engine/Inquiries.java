@@ -22,6 +22,7 @@ final class Inquiries {
 
     private final Notifier notifier;
     private final Checkups checkups;
+    private final Planning planning;
 
     Inquiries(Parts parts, Rooms rooms, Notifier notifier, Checkups checkups) {
         this.parts = parts;
@@ -29,6 +30,7 @@ final class Inquiries {
 
         this.notifier = notifier;
         this.checkups = checkups;
+        planning = new Planning(parts.runbooks());
     }
 
     void answer(Incoming incoming, ParsedCommand.Inquiry inquiry) throws InterruptedException {
@@ -55,10 +57,11 @@ final class Inquiries {
     private void answer(Incoming incoming, ParsedCommand.Inquiry inquiry, Watched cluster) throws InterruptedException {
         var question = inquiry.question();
         var seen = checkups.at(cluster, question.details());
-        tell(incoming, question, question.answer(inquiry.member(), seen), seen);
+        var planner = planning.of(cluster.inventory());
+        tell(incoming, question, question.answer(inquiry.member(), seen, planner), seen);
         if (question.samplesTwice()) {
             var later = checkups.again(cluster, seen);
-            question.followUp(inquiry.member(), seen, later)
+            question.followUp(inquiry.member(), seen, later, planner)
                     .ifPresent(report -> tell(incoming, question, report, later));
         }
     }

@@ -5,9 +5,12 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.notice.HaltedRunText;
 import dev.quorate.core.plan.Risk;
+import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.Progress;
+import dev.quorate.core.run.RunEvent;
 import java.util.List;
 import java.util.stream.Collectors;
+
 /// Tells a look what the bot itself is doing to the cluster, so that its own steps are not taken for faults.
 
 final class OpenRuns {
@@ -18,12 +21,12 @@ final class OpenRuns {
     }
 
     static List<OpenRun> of(ClusterName cluster, Ledger ledger) {
-        return ledger.open(cluster).stream().map(run -> of(run, state(run))).toList();
+        return ledger.open(cluster).stream().map(run -> of(run, state(run, ledger))).toList();
     }
 
     /// For a run that is about to halt.
-    static ClusterState halting(ClusterState seen, Progress run) {
-        return seen.with(seen.exam().beside(List.of(of(run, OpenRun.State.HALTED))));
+    static ClusterState halting(ClusterState seen, Progress run, boolean retryCanWork, Ledger ledger) {
+        return seen.with(seen.exam().beside(List.of(of(run, halted(run, retryCanWork, ledger)))));
     }
 
     private static OpenRun of(Progress run, OpenRun.State state) {
@@ -43,12 +46,23 @@ final class OpenRuns {
                 run.choices().isEmpty() ? "" : HaltedRunText.ofAbort(run).strip());
     }
 
-    private static OpenRun.State state(Progress run) {
+    private static OpenRun.State state(Progress run, Ledger ledger) {
         return switch (run.state()) {
             case WAITING, DONE, FAILED, DENIED, EXPIRED, VOID -> OpenRun.State.WAITING;
             case RUNNING, PAUSED -> OpenRun.State.RUNNING;
             case STOPPED -> OpenRun.State.STOPPED;
-            case NEEDS_PERSON -> run.choices().contains("retry") ? OpenRun.State.HALTED : OpenRun.State.STUCK;
+            case NEEDS_PERSON -> halted(run, run.choices().contains("retry"), ledger);
         };
+    }
+
+    private static OpenRun.State halted(Progress run, boolean retryCanWork, Ledger ledger) {
+        if (!retryCanWork) {
+            return OpenRun.State.STUCK;
+        }
+        var wasRetried = ledger.journal().entries(run.run()).reversed().stream()
+                .map(Entry::event)
+                .takeWhile(event -> !(event instanceof RunEvent.Verified))
+                .anyMatch(RunEvent.RetryAsked.class::isInstance);
+        return wasRetried ? OpenRun.State.HALTED_AGAIN : OpenRun.State.HALTED;
     }
 }

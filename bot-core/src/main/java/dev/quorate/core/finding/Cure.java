@@ -2,6 +2,7 @@ package dev.quorate.core.finding;
 
 import dev.quorate.core.cluster.BotCommand;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Something to do about a finding.
 
@@ -12,6 +13,11 @@ public sealed interface Cure {
 
     List<String> lines();
 
+    /// This cure as commands and work by hand only, for whoever shows one cure after the other.
+    default List<Cure> spelledOut() {
+        return List.of(this);
+    }
+
     /// A command of the chat, complete and without placeholders. It becomes a button.
     record Command(String words, String command) implements Cure {
         /// @deprecated Pass a [BotCommand].
@@ -20,6 +26,16 @@ public sealed interface Cure {
 
         public Command(String words, BotCommand command) {
             this(words, command.typed());
+        }
+
+        /// Returns the cure with a command that a refusal of this one has named.
+        public Command replacedBy(String why, String other) {
+            return new Command(why, other);
+        }
+
+        /// Returns the same command, for when something else has been done first.
+        public Command afterwards() {
+            return new Command("When that is done, ask again.", command);
         }
 
         @Override
@@ -36,6 +52,35 @@ public sealed interface Cure {
 
         public ByHand(String words, String... lines) {
             this(words, List.of(lines));
+        }
+    }
+
+    /// A question that only a person can answer, and what to do for each answer.
+    record Choice(String words, List<Cure> yes, List<Cure> no) implements Cure {
+        public Choice {
+            yes = List.copyOf(yes);
+            no = List.copyOf(no);
+        }
+
+        @Override
+        public List<String> lines() {
+            return List.of();
+        }
+
+        /// The question, and then both answers as plain cures that begin with their condition.
+        @Override
+        public List<Cure> spelledOut() {
+            return Stream.of(Stream.<Cure>of(new ByHand(words)), answer("If so: ", yes), answer("If not: ", no))
+                    .flatMap(cures -> cures)
+                    .toList();
+        }
+
+        private static Stream<Cure> answer(String condition, List<Cure> cures) {
+            var plain = cures.stream().flatMap(cure -> cure.spelledOut().stream()).toList();
+            var first = plain.getFirst() instanceof Command(var words, var command)
+                    ? new Command(condition + words, command)
+                    : new ByHand(condition + plain.getFirst().words(), plain.getFirst().lines());
+            return Stream.concat(Stream.of(first), plain.stream().skip(1));
         }
     }
 }

@@ -61,6 +61,15 @@ public record Finding(
                 cures.stream().filter(fits).toList());
     }
 
+    public Finding withCures(List<Cure> others) {
+        return new Finding(code, severity, subject, summary, evidence, meaning, others);
+    }
+
+    /// Its cures, with each choice spelled out.
+    public List<Cure> plainCures() {
+        return cures.stream().flatMap(cure -> cure.spelledOut().stream()).toList();
+    }
+
     public Finding withoutLogs() {
         var own = evidence.stream().filter(clue -> !clue.quoted()).toList();
         return new Finding(code, severity, subject, summary, own, meaning, cures);
@@ -68,8 +77,7 @@ public record Finding(
 
     /// The commands of the chat among its cures.
     public List<String> commands() {
-        return cures.stream()
-                .filter(Cure.Command.class::isInstance)
+        return plainCures().stream().filter(Cure.Command.class::isInstance)
                 .flatMap(cure -> cure.lines().stream())
                 .toList();
     }

@@ -38,7 +38,7 @@ public final class FindingText {
 
     public static List<Report.Row> cures(Finding finding) {
         var rows = new ArrayList<Report.Row>();
-        for (var cure : finding.cures()) {
+        for (var cure : finding.plainCures()) {
             introduction(cure).lines().map(Report.Row::text).forEach(rows::add);
             cure.lines().forEach(line -> rows.add(Report.Row.command(line)));
         }
@@ -51,7 +51,7 @@ public final class FindingText {
         var leadsOn = words.endsWith(":");
         return switch (cure) {
             case Cure.Command _ -> (leadsOn ? words.substring(0, words.length() - 1) + "." : words) + " Ask me:";
-            case Cure.ByHand _ -> leadsOn || cure.lines().isEmpty() ? words : words + " In a root shell:";
+            case Cure.ByHand _, Cure.Choice _ -> leadsOn || cure.lines().isEmpty() ? words : words + " In a root shell:";
         };
     }
 
@@ -77,14 +77,21 @@ public final class FindingText {
 
     /// The cures as one text, with each command in backticks on a line of its own.
     public static String advice(Finding finding) {
-        return cures(finding).stream()
+        return inOneText(cures(finding));
+    }
+
+    public static String inOneText(List<Report.Row> rows) {
+        return rows.stream()
                 .map(row -> row.style() == Report.Style.COMMAND ? "`" + row.text() + "`" : row.text())
                 .collect(Collectors.joining("\n"));
     }
 
     /// The first cure in one line.
     public static String firstCure(Finding finding) {
-        var cure = finding.cures().getFirst();
+        return finding.cures().getFirst().spelledOut().stream().map(FindingText::inOneLine).collect(Collectors.joining(" "));
+    }
+
+    private static String inOneLine(Cure cure) {
         return cure.words().replace('\n', ' ')
                 + cure.lines().stream().map(line -> " `" + line + "`").collect(Collectors.joining(","));
     }

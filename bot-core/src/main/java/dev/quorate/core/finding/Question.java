@@ -3,9 +3,11 @@ package dev.quorate.core.finding;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.Optional;
 import java.util.Set;
+
 /// Something that people ask about a cluster. Like a runbook it is pure: a look goes in, and a report comes out.
 
 public interface Question {
@@ -19,7 +21,8 @@ public interface Question {
     /// The details that the answer needs in addition to those in every look.
     Set<Detail> details();
 
-    Report answer(Optional<Target> member, ClusterState seen);
+    /// `planner` is for an answer that advises.
+    Report answer(Optional<Target> member, ClusterState seen, Planner planner);
 
     /// Whether the answer is only for the person who asks, who must be listed in the configuration.
     default boolean isConfidential() {
@@ -32,7 +35,7 @@ public interface Question {
     }
 
     /// Returns what the second sample adds. It must be present if the answer said that more follows.
-    default Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second) {
+    default Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
         return Optional.empty();
     }
 }

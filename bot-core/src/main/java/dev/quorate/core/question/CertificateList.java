@@ -1,13 +1,12 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.CertificateEnd;
 import dev.quorate.core.detect.CertificateEnd.What;
-import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
@@ -15,6 +14,7 @@ import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ record CertificateList() implements Question {
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var all = CertificateEnd.in(seen);
         var unread = unread(seen, all);
         var rows = new ArrayList<>(List.of(Row.headline(headline(seen, all, unread))));
@@ -57,7 +57,7 @@ record CertificateList() implements Question {
                         .thenComparing(CertificateEnd::what))
                 .forEach(one -> rows.add(row(one, width, seen.at())));
         unread.forEach(words -> rows.add(Row.text(words)));
-        var due = Findings.in(seen).stream().filter(CertificateEnd::isAbout).toList();
+        var due = new Advisor(planner, seen).advice().findings().stream().filter(CertificateEnd::isAbout).toList();
         due.stream().findFirst().ifPresent(first -> {
             rows.add(Row.GAP);
             rows.addAll(FindingText.whole(first));
@@ -101,7 +101,7 @@ record CertificateList() implements Question {
 
     /// A port that is left out must not pass for one that is in order.
     private static List<String> unread(ClusterState seen, List<CertificateEnd> all) {
-        var members = seen.health() instanceof ClusterHealth.Clear clear ? clear.members() : seen.lastMemberList();
+        var members = seen.lastMemberList();
         var words = new LinkedHashSet<String>();
         for (var view : seen.endpoints()) {
             var host = view.endpoint().address();

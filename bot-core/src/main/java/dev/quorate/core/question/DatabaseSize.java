@@ -7,6 +7,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ record DatabaseSize() implements Question {
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var sized = seen.answered().stream()
                 .filter(view -> view.status().dbBytes() > 0)
                 .toList();

@@ -1,5 +1,7 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.advice.Advice;
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Utc;
@@ -14,6 +16,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +36,7 @@ public record Diagnose() implements Question {
     private static final int MOST_EVENTS = 6;
 
     /// The answer for those findings of a look that are `shown`, with nothing to follow.
-    public static Report of(ClusterState seen, List<Finding> all, List<Finding> shown) {
+    public static Report of(ClusterState seen, List<Finding> all, Advice shown) {
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
         rows.addAll(explained(shown, seen));
         return report(rows, seen, all, shown);
@@ -62,10 +65,10 @@ public record Diagnose() implements Question {
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
-        var all = Findings.in(seen);
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var host = member.flatMap(target -> NamedHost.in(seen, target));
-        var shown = about(host, all);
+        var shown = new Advisor(planner, seen).on(about(host, Findings.in(seen)));
+        var all = shown.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, all))));
         if (member.isPresent() && host.isEmpty()) {
             rows.add(NamedHost.unknown(seen, member.get()));
@@ -82,9 +85,10 @@ public record Diagnose() implements Question {
     }
 
     @Override
-    public Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second) {
+    public Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
         var before = Findings.in(first);
-        var all = Findings.in(second);
+        var advice = new Advisor(planner, second).advice();
+        var all = advice.findings();
         var fresh = all.stream()
                 .filter(finding -> finding.matters()
                         ? before.stream().filter(Finding::matters).noneMatch(finding::isLike)
@@ -98,9 +102,7 @@ public record Diagnose() implements Question {
                             .about(all))
                     .filter(_ -> isOpen(first, before));
         }
-        var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(second, all))));
-        rows.addAll(explained(fresh, second));
-        return Optional.of(report(rows, second, all, fresh));
+        return Optional.of(of(second, all, new Advice(fresh, advice.first().filter(fresh::contains))));
     }
 
     /// Whether the first look leaves the question open, and there is somebody to measure.
@@ -122,7 +124,8 @@ public record Diagnose() implements Question {
     }
 
     /// The same cause on several hosts is explained once.
-    private static List<Report.Row> explained(List<Finding> findings, ClusterState seen) {
+    private static List<Report.Row> explained(Advice advice, ClusterState seen) {
+        var findings = advice.findings();
         var rows = new ArrayList<Report.Row>();
         var told = new HashSet<Code>();
         for (var finding : findings) {
@@ -140,15 +143,10 @@ public record Diagnose() implements Question {
             }
         }
         rows.addAll(minutesBefore(seen));
-        toCure(findings).ifPresent(first -> {
+        if (advice.first().isPresent()) {
             rows.add(Report.Row.GAP);
-            if (findings.stream().filter(Finding::matters).count() > 1
-                    && first.subject() instanceof Subject.Host(var host)) {
-                rows.add(Report.Row.text(
-                        FindingText.alsoNeededOn(first, findings).orElse("Begin with " + host + ".")));
-            }
-            rows.addAll(FindingText.cures(first));
-        });
+            rows.addAll(advice.rows());
+        }
         return rows;
     }
 
@@ -165,17 +163,14 @@ public record Diagnose() implements Question {
         return rows;
     }
 
-    private static Optional<Finding> toCure(List<Finding> findings) {
-        return findings.stream()
-                .filter(finding -> finding.matters() && !finding.cures().isEmpty())
-                .findFirst();
-    }
+    
 
-    private static Report report(List<Report.Row> rows, ClusterState seen, List<Finding> all, List<Finding> shown) {
+    private static Report report(List<Report.Row> rows, ClusterState seen, List<Finding> all, Advice advice) {
+        var shown = advice.findings();
         var report = Report.of(rows)
                 .judging(Findings.areHealthy(seen, all))
                 .about(all)
-                .offering(toCure(shown).map(Finding::commands).orElse(List.of()));
+                .offering(advice.commands());
         var leavesOut = shown.stream()
                         .filter(Finding::matters)
                         .map(Finding::code)

@@ -1,5 +1,6 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.DataComparison;
@@ -15,12 +16,14 @@ import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /// `health`: the state, then cause and next step, then one line per member.
 
 public record Health() implements Question {
@@ -42,18 +45,17 @@ public record Health() implements Question {
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
-        var findings = Findings.in(seen);
-        var first = findings.stream()
-                .filter(finding -> finding.matters() && !finding.cures().isEmpty())
-                .findFirst();
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
+        var advice = new Advisor(planner, seen).advice();
+        var findings = advice.findings();
         var rows = new ArrayList<Report.Row>(List.of(Report.Row.headline(StateLine.of(seen, findings))));
         for (var finding : findings.stream().limit(MOST_FINDINGS).toList()) {
-            rows.addAll(first.filter(finding::equals).isPresent() ? withCure(finding, findings) : briefly(finding));
+            rows.addAll(advice.first().filter(finding::equals).isPresent() ? FindingText.cause(finding) : briefly(finding));
         }
         if (findings.size() > MOST_FINDINGS) {
             rows.add(Report.Row.text("`diagnose` has " + (findings.size() - MOST_FINDINGS) + " more."));
         }
+        rows.addAll(advice.rows());
         seen.exam().runs().stream()
                 .filter(run -> !run.isUnderWay())
                 .forEach(run -> rows.add(
@@ -61,7 +63,7 @@ public record Health() implements Question {
         rows.add(Report.Row.text("Seen at " + Utc.clock(seen.at()) + data(seen) + "."));
         rows.addAll(new MemberTable(seen).rows());
         var buttons = Stream.concat(
-                first.stream().flatMap(finding -> finding.commands().stream().limit(1)),
+                advice.commands().stream().limit(1),
                 findings.stream().anyMatch(Finding::matters) ? Stream.of("diagnose") : Stream.empty());
         return Report.of(rows)
                 .judging(Findings.areHealthy(
@@ -70,12 +72,7 @@ public record Health() implements Question {
                 .offering(buttons.toList());
     }
 
-    private static List<Report.Row> withCure(Finding finding, List<Finding> all) {
-        var rows = new ArrayList<>(FindingText.cause(finding));
-        FindingText.alsoNeededOn(finding, all).map(Report.Row::text).ifPresent(rows::add);
-        rows.addAll(FindingText.cures(finding));
-        return rows;
-    }
+    
 
     /// Scripts use `health` as a probe, and a cluster that is only slow passes it.
     private static boolean decides(Finding finding) {

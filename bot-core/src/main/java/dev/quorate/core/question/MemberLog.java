@@ -10,6 +10,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,7 +48,7 @@ record MemberLog() implements Question {
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var target = member.orElseThrow();
         return NamedHost.in(seen, target)
                 .map(host -> seen.exam().log(host).isEmpty()

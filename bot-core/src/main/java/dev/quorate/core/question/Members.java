@@ -8,12 +8,14 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+
 /// `members`: the member list as etcd has it.
 
 record Members() implements Question {
@@ -34,7 +36,7 @@ record Members() implements Question {
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var rows = new ArrayList<Report.Row>();
         if (seen.health() instanceof ClusterHealth.Clear clear) {
             rows.add(Report.Row.text(

@@ -8,6 +8,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ record SnapshotList() implements Question {
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         var all = seen.snapshots();
         var rows = new ArrayList<Row>();
         rows.add(Row.headline(

@@ -13,6 +13,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Report.Row;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,7 +45,7 @@ record Space() implements Question {
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return unread(seen, "I see no member with a quorum", "diagnose");
         }

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Past;
@@ -18,15 +19,13 @@ import java.util.Optional;
 /// - `seen`: empty before the first look. It has the endpoints with their certificates and metrics, the snapshots and
 ///   the open runs, and no hosts.
 /// - `headline`: the first line of `health`
-/// - `findings`: in the order in which to act on them; with the causes on the hosts, once those were read
+/// - `advice`: with the causes on the hosts, once those were read
 public record ClusterView(
         Inventory inventory,
         boolean speaks,
         Optional<ClusterState> seen,
         String headline,
-        List<Finding> findings,
-        Past past,
-        Optional<Instant> quietUntil) {
+        Advice advice, Past past, Optional<Instant> quietUntil) {
 
     /// The worst first.
     public enum State {
@@ -43,8 +42,8 @@ public record ClusterView(
         }
     }
 
-    public ClusterView {
-        findings = List.copyOf(findings);
+    public List<Finding> findings() {
+        return advice.findings();
     }
 
     public State state() {
@@ -53,11 +52,11 @@ public record ClusterView(
 
     private State state(ClusterState look) {
         if (!(look.health() instanceof ClusterHealth.Clear clear)) {
-            return StateLine.cannotSee(look, findings) ? State.UNKNOWN : State.DOWN;
+            return StateLine.cannotSee(look, findings()) ? State.UNKNOWN : State.DOWN;
         }
         if (!clear.alarms().isEmpty()) {
             return State.DOWN;
         }
-        return Findings.areHealthy(look, findings) ? State.HEALTHY : State.DEGRADED;
+        return Findings.areHealthy(look, findings()) ? State.HEALTHY : State.DEGRADED;
     }
 }

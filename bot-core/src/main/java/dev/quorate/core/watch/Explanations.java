@@ -1,10 +1,11 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.advice.Advice;
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Vitals;
-import dev.quorate.core.detect.Findings;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.observe.Checkups;
@@ -25,7 +26,9 @@ final class Explanations {
     private final History history;
     private final Pacing pacing;
 
-    private volatile Optional<Sight> examined = Optional.empty();
+    private volatile Optional<Examined> examined = Optional.empty();
+
+    private record Examined(String signs, Advice advice) {}
 
     Explanations(ClusterReader cluster, Surroundings around, History history, Pacing pacing) {
         this.cluster = LightReads.closely(cluster);
@@ -34,13 +37,13 @@ final class Explanations {
         this.pacing = pacing;
     }
 
-    /// Returns the findings with their causes on the hosts, for as long as the same members are down.
-    List<Finding> findings(Sight sight) {
+    /// Returns the advice with the causes on the hosts, for as long as the same members are down.
+    Advice advice(Sight sight) {
         return examined.filter(closer -> !Sight.isWhole(sight.seen())
                         && sight.seen().exam().underWay().isEmpty()
                         && closer.signs().equals(sight.signs()))
-                .orElse(sight)
-                .findings();
+                .map(Examined::advice)
+                .orElseGet(() -> new Advisor(around.planners().apply(cluster.inventory()), sight.seen()).on(sight.findings()));
     }
 
     /// Empty if the closer look finds the missing members up, or has to wait for its turn.
@@ -55,15 +58,17 @@ final class Explanations {
     }
 
     private Optional<Report> report(Topic topic, Sight sight, ClusterState seen) {
-        var all = Findings.in(seen);
+        var advisor = new Advisor(around.planners().apply(cluster.inventory()), seen);
+        var advice = advisor.advice();
+        var all = advice.findings();
         if (topic.equals(Topic.MEMBERS)) {
-            examined = Optional.of(new Sight(sight.seen(), all, sight.signs(), sight.defragmenting()));
-            return isOver(sight, seen) ? Optional.empty() : Optional.of(Diagnose.of(seen, all, all));
+            examined = Optional.of(new Examined(sight.signs(), advice));
+            return isOver(sight, seen) ? Optional.empty() : Optional.of(Diagnose.of(seen, all, advice));
         }
         var shown = about(topic, all);
-        var found = shown.isEmpty() ? about(topic, sight.findings()) : shown;
+        var found = advisor.on(shown.isEmpty() ? about(topic, sight.findings()) : shown);
         return Optional.of(Diagnose.of(seen, shown.isEmpty() ? sight.findings() : all, found)
-                .about(found));
+                .about(found.findings()));
     }
 
     /// While members are restarted or defragmented in turn, the next one may be away by now. That has not lasted yet.

@@ -1,5 +1,6 @@
 package dev.quorate.core.watch;
 
+import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
@@ -188,7 +189,7 @@ final class Lookout implements Incidents.Explainer {
 
     @Override
     public String state() {
-        return sight.map(now -> StateLine.of(now.seen(), explanations.findings(now)))
+        return sight.map(now -> StateLine.of(now.seen(), explanations.advice(now).findings()))
                 .orElse("I have not looked at " + name() + " yet.");
     }
 
@@ -207,7 +208,7 @@ final class Lookout implements Incidents.Explainer {
                 common.settings().speaksOf(name()),
                 now.map(Sight::seen),
                 state(),
-                now.map(explanations::findings).orElse(List.of()),
+                now.map(explanations::advice).orElse(new Advice(List.of(), Optional.empty())),
                 history.past(),
                 quietUntil);
     }

@@ -4,7 +4,9 @@ import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Clock;
+import dev.quorate.core.port.Inventory;
 import dev.quorate.core.port.People;
 import dev.quorate.core.run.Place;
 import java.util.List;
@@ -16,10 +18,12 @@ import java.util.function.UnaryOperator;
 ///
 /// - `remembering`: adds to a look how far the cluster's data once went
 /// - `runs`: the open plans of a cluster
+/// - `planners`: tell which advice would be refused
 /// - `rooms`: takes a notice for a place
 public record Surroundings(
         UnaryOperator<ClusterState> remembering,
         Function<ClusterName, List<OpenRun>> runs,
+        Function<Inventory, Planner> planners,
         BiConsumer<Place, Notice> rooms,
         Notebook notebook,
         People people,

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.finding.Subject;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.question.Questions;
 import java.util.Comparator;
 import java.util.List;
@@ -80,6 +81,6 @@ final class CertificateEndTest {
                 .filter(question -> question.phrase().head().equals("certificates"))
                 .findFirst()
                 .orElseThrow()
-                .answer(Optional.empty(), ward.seen());
+                .answer(Optional.empty(), ward.seen(), Planner.NONE);
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.question.Diagnose;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -241,7 +242,7 @@ final class LoadCausesTest {
                 new Ward().goes(1, Metric.LEASES_GRANTED.word(), 90_000, 90_050).seen();
 
         assertThat(new Diagnose()
-                        .followUp(Optional.empty(), first, second)
+                        .followUp(Optional.empty(), first, second, Planner.NONE)
                         .orElseThrow()
                         .rows()
                         .toString())

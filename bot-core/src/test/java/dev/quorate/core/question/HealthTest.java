@@ -12,6 +12,7 @@ import dev.quorate.core.cluster.Sighting;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.plan.Planner;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class HealthTest {
     }
 
     private static Report health(ClusterState seen) {
-        return new Health().answer(Optional.empty(), seen);
+        return new Health().answer(Optional.empty(), seen, Planner.NONE);
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
+import dev.quorate.core.plan.Planner;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class SameCauseTest {
 
         assertThat(List.of(new Diagnose(), new Health()))
                 .allSatisfy(question -> assertThat(
-                                question.answer(Optional.empty(), seen).text())
+                                question.answer(Optional.empty(), seen, Planner.NONE).text())
                         .contains(
                                 "Begin with 10.0.1.2. Afterwards, do the same for 10.0.1.3.",
                                 "Ask me:\n  start member 10.0.1.2"));

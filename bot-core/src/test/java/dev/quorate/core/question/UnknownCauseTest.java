@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.plan.Planner;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ class UnknownCauseTest {
                                                     new LogLine(
                                                             Scene.AT.minusSeconds(5),
                                                             "{\"level\":\"info\",\"msg\":\"all is calm\"}")))),
-                                    Map.of())));
+                                    Map.of())), Planner.NONE);
 
     @Test
     void it_says_so_quotes_the_last_errors_and_advises_no_plan() {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -132,6 +133,20 @@ public final class SimulatedMachines {
         return world.raft.leaders().stream()
                 .map(leader -> changesIn(leader.data))
                 .toList();
+    }
+
+    /// The numbers of the members' hosts, if there is one cluster and each of its members is a healthy voter.
+    public Set<Integer> hostsIfAllServe() {
+        var leaders = world.raft.leaders();
+        if (leaders.size() != 1) {
+            return Set.of();
+        }
+        var members = leaders.getFirst().data.members;
+        var serving = world.raft.peersOf(leaders.getFirst().data).stream()
+                .filter(peer -> peer.answersClients() && !peer.isLearner() && peer.leader.equals(leaders.getFirst().leader))
+                .map(peer -> world.hosts.indexOf(peer.host) + 1)
+                .collect(Collectors.toSet());
+        return serving.size() == members.size() ? serving : Set.of();
     }
 
     public Optional<Version> clusterVersion() {

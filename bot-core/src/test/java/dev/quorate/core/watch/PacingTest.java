@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.rehearsal.MemoryJournal;
 import dev.quorate.core.rehearsal.Roster;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -71,7 +72,7 @@ final class PacingTest {
         var cluster = new Watched(etcd.inventory(List.of("console:ops")), etcd, etcd);
         var notebook = new Notebook(new MemoryJournal().store().outbox());
         var around =
-                new Surroundings(seen -> seen, _ -> List.of(), (_, _) -> {}, notebook, new Roster(Map.of()), clock);
+                new Surroundings(seen -> seen, _ -> List.of(), _ -> Planner.NONE, (_, _) -> {}, notebook, new Roster(Map.of()), clock);
         var history = new History(url -> url);
         var glances = new Glances(cluster, around, history, pacing, Duration.ZERO);
         var explanations = new Explanations(cluster, around, history, pacing);

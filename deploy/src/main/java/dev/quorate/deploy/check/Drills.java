@@ -1,12 +1,13 @@
 package dev.quorate.deploy.check;
 
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Lineage;
-import dev.quorate.core.detect.Findings;
 import dev.quorate.core.engine.FireDrill;
 import dev.quorate.core.engine.Lineages;
 import dev.quorate.core.engine.Overlap;
 import dev.quorate.core.engine.Overlaps;
+import dev.quorate.core.engine.Planning;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.port.Clock;
@@ -72,7 +73,7 @@ public final class Drills {
                 .with(Set.of(Detail.ALL_STORED_DATA, Detail.VITALS), seen)
                 .with(lineage(seen.name()));
         return Stream.concat(
-                        Findings.in(examined).stream().map(cause -> CheckLine.of(seen.name(), cause)),
+                        new Advisor(new Planning(Runbooks.all()).of(cluster.inventory()), examined).advice().findings().stream().map(cause -> CheckLine.of(seen.name(), cause)),
                         new DrillFindings(seen)
                                 .of(drill.of(cluster, seen, Optional.ofNullable(lineages.get(seen.name())))).stream())
                 .toList();

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorate.chat.console.FindingsJson;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.engine.Planning;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Inventory;
@@ -27,6 +29,7 @@ import dev.quorate.deploy.wiring.RedactedEtcd;
 import dev.quorate.deploy.wiring.SystemResolver;
 import dev.quorate.deploy.yaml.InvalidValue;
 import dev.quorate.etcd.EtcdByGeneration;
+import dev.quorate.runbooks.Runbooks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -126,7 +129,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         try (var _ = streams.waiting("looking")) {
             return BatchRunner.each(clusters, cluster -> {
                 var seen = looks.at(cluster, question.details());
-                return new Told(cluster, seen, question.answer(member, seen));
+                return new Told(cluster, seen, question.answer(member, seen, planner(cluster)));
             });
         }
     }
@@ -144,10 +147,14 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
             return new Told(
                     told.cluster(),
                     seen,
-                    question.followUp(member, told.seen(), seen).orElseThrow());
+                    question.followUp(member, told.seen(), seen, planner(told.cluster())).orElseThrow());
         });
         later.stream().filter(told -> !all.contains(told)).forEach(this::print);
         return later;
+    }
+
+    private static Planner planner(Watched cluster) {
+        return new Planning(Runbooks.all()).of(cluster.inventory());
     }
 
     private void print(Told told) {

@@ -48,6 +48,7 @@ final class LabStage implements Stage {
         cluster = night.cluster();
         writes = new LoggedWrites(cluster.spare());
         Lab.fetch(cluster.version());
+ Lab.fetch(cluster.newerVersion());
         Lab.boot(cluster.spare(), choices());
         bot = new NightBot();
     }
@@ -122,7 +123,7 @@ final class LabStage implements Stage {
             return false;
         }
         note("* " + fault);
-        change(fault, () -> strike(fault));
+        change(!fault.kind().hitsBot(), () -> strike(fault));
         return true;
     }
 
@@ -148,10 +149,7 @@ final class LabStage implements Stage {
                 Lab.hurt(host, fault.kind().toString());
                 away.add(host);
             }
-            case NEWER_ETCD -> {
-                Lab.fetch(cluster.newerVersion());
-                Lab.run("install", String.valueOf(host), cluster.newerVersion());
-            }
+            case NEWER_ETCD -> Lab.run("install", String.valueOf(host), cluster.newerVersion());
             case NO_SPACE -> Lab.hurt(host, "alarm-nospace");
             case BOT_RESTART -> bot.restart();
             case BOT_DISK_FULL -> bot.fillDisk();
@@ -161,9 +159,11 @@ final class LabStage implements Stage {
     @Override
     public void mend(Fault fault) {
         note("* " + fault + " ends");
-        change(fault, () -> {
+        change(!fault.kind().hitsBot(), () -> {
             if (fault.kind().hitsBot()) {
                 bot.freeDisk();
+            } else if (fault.kind() == Fault.Kind.LOW_QUOTA) {
+                Lab.on(fault.host(), "sudo sh -c 'rm -f /*/systemd/system/*.d/60-lab-quota.conf; systemctl daemon-reload'").requireSuccess();
             } else {
                 Lab.run("heal", String.valueOf(fault.host()), fault.kind().toString());
                 away.remove(fault.host());
@@ -171,12 +171,29 @@ final class LabStage implements Stage {
         });
     }
 
-    private void change(Fault fault, Chore change) {
+    @Override
+    public void runOn(int host, String line) {
+        note("* on " + host + ": " + line);
+        change(true, () -> Lab.on(host, "sudo sh -c '" + line.replace("'", "'\\''") + "'").requireSuccess());
+    }
+
+    @Override
+    public void install(int host, String version) {
+        note("* install " + version + " on " + host);
+        change(true, () -> Lab.run("install", String.valueOf(host), version));
+    }
+
+    @Override
+    public Set<Integer> hostsIfAllServe() {
+        return get(writes::hostsIfAllServe);
+    }
+
+    private void change(boolean isOnHost, Chore change) {
         inspected = Optional.empty();
         run(() -> {
             bot.pause();
             change.run();
-            if (!fault.kind().hitsBot()) {
+            if (isOnHost) {
                 Lab.run("settle");
             }
         });

@@ -16,7 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Finds the writes of `deploy/lab load`: in the clients' log, on the hosts' disks, and in what the members serve.
 ///
@@ -63,6 +65,19 @@ final class LoggedWrites {
                         .filter(version -> !version.equals("-"))
                         .max(Comparator.naturalOrder()),
                 members.stream().anyMatch(Served::hasNoSpaceAlarm));
+    }
+
+    /// A learner serves no reads, and a second cluster lists fewer members than serve.
+    Set<Integer> hostsIfAllServe() throws InterruptedException {
+        var serving = Lab.run("load", "served").out().stream()
+                .map(line -> Integer.parseInt(line.split(" ", 2)[0]))
+                .collect(Collectors.toSet());
+        for (var host : serving) {
+            if (Lab.run("etcdctl", host.toString(), "member", "list").out().size() != serving.size()) {
+                return Set.of();
+            }
+        }
+        return serving;
     }
 
     private Served parseServed(String line) {

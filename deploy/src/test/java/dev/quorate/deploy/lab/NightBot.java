@@ -73,11 +73,6 @@ final class NightBot implements AutoCloseable {
             var state = json.path("state").asText("");
             // A bot that has restarted shows the card of a run again, and that is no new plan.
             var kind = json.path("kind").asText("");
-            var cures = json.path("findings")
-                    .valueStream()
-                    .flatMap(finding -> finding.path("cures").valueStream())
-                    .filter(cure -> cure.path("kind").asText().equals("command"))
-                    .flatMap(cure -> cure.path("lines").valueStream());
             return new Line(
                     kind.equals("plan") && !state.equals("waiting") ? "card" : kind,
                     json.path("plan").asText(""),
@@ -85,8 +80,7 @@ final class NightBot implements AutoCloseable {
                     state,
                     json.path("text").asText(""),
                     json.path("steps").size(),
-                    json.path("remarks").valueStream().map(JsonNode::asText).toList(),
-                    cures.map(JsonNode::asText).toList());
+                    json.path("remarks").valueStream().map(JsonNode::asText).toList());
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

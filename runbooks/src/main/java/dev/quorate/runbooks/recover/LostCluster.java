@@ -22,7 +22,6 @@ import dev.quorate.runbooks.steps.EtcdHost;
 import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.SeenVersions;
 import dev.quorate.runbooks.steps.Stamp;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What is left of a cluster without quorum. Its members are assumed to be on the hosts of the configured endpoints
-/// and on those that hold one of its logs: only a member that stayed up still has a member list.
+/// and on those that hold one of its logs. A member list says which of them vote, where one is known.
 public record LostCluster(ClusterState seen) {
     private static final int PEER_PORT = 2380;
 
@@ -220,23 +219,9 @@ public record LostCluster(ClusterState seen) {
         return 2 * votes > seats.size();
     }
 
-    /// Returns the voters as listed by the answering member with the highest applied index. A member that started
-    /// without a quorum does not answer.
+    /// Returns the voters of the last member list that is known, or none.
     List<Member> voters() {
-        if (seen.health() instanceof ClusterHealth.Clear health) {
-            return health.voters();
-        }
-        return seen.answered().stream()
-                .sorted(Comparator.comparingLong(
-                                (EndpointView.Answered view) -> view.status().appliedIndex())
-                        .reversed())
-                .map(EndpointView.Answered::reading)
-                .flatMap(reading -> reading instanceof EndpointView.NotCurrent(_, var members)
-                        ? Stream.of(members.stream().filter(Member::voter).toList())
-                        : Stream.empty())
-                .filter(members -> !members.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        return seen.lastMemberList().stream().filter(Member::voter).toList();
     }
 
     /// Returns the peer URL that the settings advertise, even if it uses a name: certificates may allow nothing else.

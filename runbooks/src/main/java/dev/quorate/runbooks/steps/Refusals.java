@@ -1,6 +1,7 @@
 package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Distribution;
@@ -54,18 +55,15 @@ public record Refusals(String what) {
         return FindingText.alsoNeededOn(cause, all).map(words -> words + "\n").orElse("") + FindingText.advice(cause);
     }
 
-    /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes and the first cure.
+    /// Refuses for a cluster that has no quorum or cannot be seen clearly, with the causes. The advisor adds the next step.
     public Refusal unclear(ClusterState seen) {
         var causes = Findings.in(seen).stream().filter(Finding::matters).toList();
-        var first = causes.stream().filter(cause -> !cause.cures().isEmpty()).findFirst();
         var why = causes.stream()
                 .sorted(Comparator.comparing(cause -> cause.subject() instanceof Subject.Host))
                 .limit(MOST_CAUSES)
-                .map(cause -> first.filter(cause::equals).isPresent()
-                        ? forCause(cause).why()
-                        : cause.summary())
+                .map(cause -> cause.equals(causes.getFirst()) ? forCause(cause).why() : cause.summary())
                 .collect(Collectors.joining(" "));
-        return no(why, first.map(cause -> advice(cause, causes)).orElse("Find the cause first. Ask me:\n`diagnose`"));
+        return no(why, "Ask " + BotCommand.DIAGNOSE + " for the next step.");
     }
 
     /// Refuses during a rolling upgrade from etcd 2 to 3: neither the v2 nor the v3 forms fit all members.

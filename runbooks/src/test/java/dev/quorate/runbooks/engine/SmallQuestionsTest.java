@@ -10,6 +10,7 @@ import dev.quorate.core.layout.Budget;
 import dev.quorate.core.layout.NoticeLayout;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Observer;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.question.Questions;
@@ -106,7 +107,7 @@ final class SmallQuestionsTest {
                     .filter(question -> question.phrase().head().equals("logs"))
                     .findFirst()
                     .orElseThrow();
-            var report = logs.answer(Optional.of(new Target("10.0.1.2")), seen).withoutFile();
+            var report = logs.answer(Optional.of(new Target("10.0.1.2")), seen, Planner.NONE).withoutFile();
 
             assertThat(report.text()).contains("error 499");
             assertThat(NoticeLayout.of(new Notice.Reported(report), new Budget(2_500, 800, 2_000))

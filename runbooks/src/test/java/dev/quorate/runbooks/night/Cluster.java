@@ -22,6 +22,11 @@ public record Cluster(int members, String version, boolean usesDiscovery, boolea
         return IntStream.rangeClosed(1, members).boxed().toList();
     }
 
+    /// The release that stands for a minor version such as `3.5`.
+    static String release(String minor) {
+        return VERSIONS.stream().filter(version -> version.startsWith(minor + ".")).findFirst().orElseThrow();
+    }
+
     /// A release of the next minor version.
     public String newerVersion() {
         return VERSIONS.get(VERSIONS.indexOf(version) + 1);

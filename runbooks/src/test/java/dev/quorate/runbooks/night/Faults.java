@@ -33,7 +33,7 @@ final class Faults {
     /// From now on, what changes between two faults is the doing of this plan.
     void beginRun(Line plan) {
         inspect();
-        running = Optional.of(judge.read(plan));
+        running = Optional.of(judge.read(plan.remarks()));
     }
 
     void endRun() {
@@ -80,11 +80,27 @@ final class Faults {
         mend(fault -> fault.kind().hitsBot());
     }
 
-    /// Returns whether there was anything to mend.
-    boolean mendAll() {
-        var wasBroken = !lasting.isEmpty();
-        mend(_ -> true);
-        return wasBroken;
+    /// The hosts without power or network.
+    List<Integer> away() {
+        return lasting.stream().filter(fault -> !fault.kind().hitsBot()).map(Fault::host).toList();
+    }
+
+    void bringBack(List<Integer> hosts) {
+        mend(fault -> hosts.contains(fault.host()));
+    }
+
+    /// The bot answers for what a person does at its word, and no card has announced any loss.
+    void byHand(Instruction instruction, Runnable work) {
+        inspect();
+        work.run();
+        room.note("* by hand: " + instruction);
+        events.add("by hand: " + instruction.getClass().getSimpleName());
+        judge(Optional.of(judge.read(List.of())));
+    }
+
+    /// Whether the cluster has changed since the answer to the night's operation.
+    boolean hasStruckAfterwards() {
+        return events.contains("fault at: " + Moment.AFTER);
     }
 
     private void mend(Predicate<Fault> isWanted) {

@@ -42,8 +42,8 @@ final class Judge {
     }
 
     /// Reads what a card permits, by the stage as it is when the card is approved.
-    Card read(Line plan) {
-        return new Card(plan.remarks(), last, first.minus(unserved));
+    Card read(List<String> remarks) {
+        return new Card(remarks, last, first.minus(unserved));
     }
 
     void noteFault(Fault fault) {

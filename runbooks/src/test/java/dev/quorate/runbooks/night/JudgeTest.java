@@ -86,8 +86,7 @@ class JudgeTest {
     }
 
     private void run(Truth after, String... remarks) {
-        var plan = new Line("plan", "0123abcd", 0, "waiting", "", 1, List.of(remarks), List.of());
-        judge.judgeRun(judge.read(plan), after);
+        judge.judgeRun(judge.read(List.of(remarks)), after);
     }
 
     private static Truth serving(Writes served, Writes first, Writes second) {

@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// - `steps`: how many a plan has
 /// - `remarks`: those of a plan
-/// - `cures`: the `lines` of all cures of the kind `command`, in the order of the findings
+
 public record Line(
         String kind,
         String plan,
@@ -15,10 +15,9 @@ public record Line(
         String state,
         String text,
         int steps,
-        List<String> remarks,
-        List<String> cures) {
+        List<String> remarks) {
     public Line {
         remarks = List.copyOf(remarks);
-        cures = List.copyOf(cures);
+        
     }
 }

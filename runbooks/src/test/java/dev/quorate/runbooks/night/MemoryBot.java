@@ -4,7 +4,6 @@ import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.engine.Engine;
 import dev.quorate.core.engine.Parts;
-import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.observe.Watched;
@@ -69,7 +68,7 @@ final class MemoryBot implements ChatPort.Live {
             try {
                 work.run();
             } catch (Journal.JournalException e) {
-                post("error", "", "", "the store failed: " + e.getMessage(), List.of());
+                post("error", "", "", "the store failed: " + e.getMessage());
             }
         });
     }
@@ -106,24 +105,23 @@ final class MemoryBot implements ChatPort.Live {
                         && shownCards.add(card.run().value())) {
                     var id = plan.digest().brief();
                     room.accept(new Line(
-                            "plan", id, 0, "waiting", plan.title(), plan.steps().size(), plan.remarks(), List.of()));
+                            "plan", id, 0, "waiting", plan.title(), plan.steps().size(), plan.remarks()));
                 }
             }
             case Notice.StepChanged(_, var plan, var mark, var state, var text) ->
-                room.accept(new Line("step", brief(plan), mark.step(), state.word(), text, 0, List.of(), List.of()));
+                room.accept(new Line("step", brief(plan), mark.step(), state.word(), text, 0, List.of()));
             case Notice.RunChanged(_, var plan, var state, var text) ->
-                post("run", plan, state.word(), text, List.of());
+                post("run", plan, state.word(), text);
             case Notice.VoteCast vote ->
-                post("vote", vote.plan(), vote.counted() ? "counted" : "not-counted", vote.text(), List.of());
-            case Notice.Refused refused -> post("refusal", "", "", refused.text(), refused.findings());
+                post("vote", vote.plan(), vote.counted() ? "counted" : "not-counted", vote.text());
+            case Notice.Refused refused -> post("refusal", "", "", refused.text());
             case Notice.Reported(_, var report, _) -> post(report);
-            case Notice.HealthSeen(_, var isHealthy, var text) ->
-                post("health", "", word(isHealthy), text, List.of());
-            case Notice.Broken(_, var text) -> post("error", "", "", text, List.of());
+            case Notice.HealthSeen(var run, var isHealthy, var text) -> post("health", run, word(isHealthy), text);
+            case Notice.Broken(_, var text) -> post("error", "", "", text);
             case Notice.Abridged(var whole, _) -> post(whole);
             case Notice.Timed(var answer, _) -> post(answer);
             case Notice.Answered _, Notice.Offered _, Notice.AlreadyAsked _ ->
-                post("answer", "", "", notice.text(), List.of());
+                post("answer", "", "", notice.text());
             case Notice.PlanPreviewed _, Notice.HostLines _, Notice.HostSpill _, Notice.Incident _ -> {}
         }
     }
@@ -132,14 +130,11 @@ final class MemoryBot implements ChatPort.Live {
         var state = Optional.of(report.verdict())
                 .filter(verdict -> verdict != Report.Verdict.NONE)
                 .map(verdict -> word(verdict == Report.Verdict.HEALTHY));
-        post(state.isPresent() ? "health" : "answer", "", state.orElse(""), report.text(), report.findings());
+        post(state.isPresent() ? "health" : "answer", "", state.orElse(""), report.text());
     }
 
-    private void post(String kind, String plan, String state, String text, List<Finding> findings) {
-        var cures = findings.stream()
-                .flatMap(finding -> finding.commands().stream())
-                .toList();
-        room.accept(new Line(kind, brief(plan), 0, state, text, 0, List.of(), cures));
+    private void post(String kind, String plan, String state, String text) {
+ room.accept(new Line(kind, brief(plan), 0, state, text, 0, List.of()));
     }
 
     private static String word(boolean isHealthy) {

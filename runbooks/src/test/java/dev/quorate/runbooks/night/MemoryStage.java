@@ -1,8 +1,10 @@
 package dev.quorate.runbooks.night;
 
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.cluster.VersionStep;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Spool;
@@ -22,11 +24,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 
 /// The simulated cluster and a whole bot, in simulated time and on the caller's thread. The seed decides the order of
 /// the bot's threads, so a night repeats exactly.
 final class MemoryStage implements Stage {
     private static final String NAME = "prod-eu";
+    private static final String UNIT = "etcd2.service";
+    private static final String DATA = "/var/lib/etcd2";
     private static final long MIB = 1 << 20;
     private static final long DATABASE = 20 * MIB;
     private static final long FREE_PAGES = 200 * MIB;
@@ -190,13 +195,42 @@ final class MemoryStage implements Stage {
     public void mend(Fault fault) {
         if (fault.kind().hitsBot()) {
             disk.repair();
-        } else {
+        } else if (fault.kind() == Fault.Kind.LOW_QUOTA) {
+ machines.setQuota(fault.host(), QUOTA);
+} else {
             machines.reconnect(fault.host());
             if (!machines.hasPower(fault.host())) {
                 cluster.powerOn(fault.host());
             }
         }
         awaitEffect();
+    }
+
+    @Override
+    public void runOn(int host, String line) {
+        var at = new Address(Cluster.address(host));
+        var words = line.split("[ ;]+", -1);
+        var action = switch (words[0]) {
+            case "mv" -> new Action.SetAside(at, DATA, words[3].substring(words[3].lastIndexOf('.') + 1));
+            case "rm" -> new Action.UnmaskAndReload(at, UNIT);
+            default -> {
+                cluster.kill(host);
+                yield new Action.Reload(at, UNIT);
+            }
+        };
+        var _ = cluster.act(action, EFFECT);
+        awaitEffect();
+    }
+
+    @Override
+    public void install(int host, String version) {
+        cluster.install(host, Version.parse(version).orElseThrow());
+        awaitEffect();
+    }
+
+    @Override
+    public Set<Integer> hostsIfAllServe() {
+        return machines.hostsIfAllServe();
     }
 
     /// The bot gets no turn meanwhile, so that whatever follows from a fault is not mixed with its acts.

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// - `past`: what was done on an earlier day, without faults
 /// - `stop`: whether the operator stops the run
 /// - `afterHalt`: what the operator says if the run needs a person: `retry` or `abort`
-/// - `mendsEarly`: power and network return before the operator follows the bot's advice, and not only afterwards
+/// - `hostsReturn`: whether hosts without power or network come back when the bot asks for them, or are gone for good
 public record Night(
         long seed,
         Cluster cluster,
@@ -25,7 +25,7 @@ public record Night(
         List<TimedFault> faults,
         Optional<Stop> stop,
         String afterHalt,
-        boolean mendsEarly) {
+        boolean hostsReturn) {
 
     /// An operation, and the host that it is about if it needs one.
     public record Task(Operation operation, int host) {}
@@ -140,7 +140,7 @@ public record Night(
         lines.add("tonight: " + describe(task));
         faults.forEach(fault -> lines.add(fault.toString()));
         stop.ifPresent(order -> lines.add("stop at " + order.percent() + "%, then " + order.then()));
-        lines.add("after a halt: " + afterHalt + "; power and network return " + (mendsEarly ? "early" : "late"));
+        lines.add("after a halt: " + afterHalt + "; hosts that are away " + (hostsReturn ? "can return" : "are gone"));
         return String.join("\n  ", lines);
     }
 

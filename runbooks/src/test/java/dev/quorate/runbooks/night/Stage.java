@@ -2,6 +2,7 @@ package dev.quorate.runbooks.night;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /// Where a night is played: a healthy `Cluster`, a bot that knows all its hosts, and a client that writes numbered keys
 /// all the time and compacts now and then. alice, bob and carol may ask and approve.
@@ -23,8 +24,17 @@ public interface Stage extends AutoCloseable {
     /// nothing, if it cannot happen now: a host without power cannot be wiped.
     boolean inject(Fault fault);
 
-    /// Ends a fault that needs hands, and returns when that has had its effect. It starts no unit, except by a boot.
+    /// Ends a fault that needs hands or a low quota, and returns when that has had its effect. It starts no unit, except by a boot.
     void mend(Fault fault);
+
+    /// Runs a line that the bot has printed, as root.
+    void runOn(int host, String line);
+
+    /// A running etcd does not notice.
+    void install(int host, String version);
+
+    /// Returns the hosts of the members if there is one cluster, and each of its members serves and votes. Otherwise none.
+    Set<Integer> hostsIfAllServe();
 
     /// Changes nothing, and may be called while a run is under way.
     Truth inspect();

@@ -9,6 +9,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.question.Health;
 import dev.quorate.runbooks.replace.ReplaceMember;
@@ -103,7 +104,7 @@ class EverywhereTest {
             var both = "the healthy two hold revision " + revision + ", 10.0.1.1 has revision 298";
             isKept(new ReplaceMember(), "replace member 10.0.1.1", scene, both);
             isKept(new RemoveMember(), "remove member 10.0.1.1", scene, both);
-            assertThat(new Health().answer(Optional.empty(), scene.state()).text())
+            assertThat(new Health().answer(Optional.empty(), scene.state(), Planner.NONE).text())
                     .contains("is degraded", both, "\n  recover cluster from 10.0.1.1\n");
             assertThat(recovering(scene, 1).steps())
                     .anyMatch(step -> step.title().endsWith("on 10.0.1.1 as a cluster of one"));
@@ -149,7 +150,7 @@ class EverywhereTest {
                 .host(4, host -> stopped(host, 298));
         var both = "the healthy three hold revision 1, 10.0.1.4 has revision 298";
         isKept(new RemoveMember(), "remove member 10.0.1.4", scene, both);
-        assertThat(new Health().answer(Optional.empty(), scene.state()).text()).contains(both);
+        assertThat(new Health().answer(Optional.empty(), scene.state(), Planner.NONE).text()).contains(both);
         assertThat(new RunbookCall(new RecoverCluster(), "recover cluster from 10.0.1.4", scene)
                         .refusal()
                         .text())

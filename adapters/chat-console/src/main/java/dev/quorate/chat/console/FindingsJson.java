@@ -27,7 +27,7 @@ public final class FindingsJson {
                             .put("text", clue.text())
                             .put("quoted", clue.quoted()));
             var cures = one.putArray("cures");
-            for (var cure : finding.cures()) {
+            for (var cure : finding.plainCures()) {
                 var lines = cures.addObject()
                         .put("kind", cure instanceof Cure.Command ? "command" : "by-hand")
                         .put("text", cure.words())

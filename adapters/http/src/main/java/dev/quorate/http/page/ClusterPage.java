@@ -30,6 +30,7 @@ record ClusterPage(
         boolean stale,
         List<String> remarks,
         List<RunIndex.Run> open,
+        List<Advice> next,
         List<Found> findings,
         List<MemberRow> members,
         History history,
@@ -77,9 +78,8 @@ record ClusterPage(
                 view.seen().filter(seen -> seen.at().plus(STALE).isBefore(now)).isPresent(),
                 remarks(view, now),
                 runs.stream().filter(run -> !run.state().over()).toList(),
-                view.findings().stream()
-                        .limit(MOST_FINDINGS)
-                        .map(finding -> found(finding, name))
+                view.advice().first().map(finding -> cures(finding, name)).orElse(List.of()),
+view.findings().stream().limit(MOST_FINDINGS).map(finding -> found(finding.matters() ? finding.withCures(List.of()) : finding, name))
                         .toList(),
                 view.seen().map(MemberRow::of).orElse(List.of()),
                 History.of(view.past(), now),
@@ -123,7 +123,11 @@ record ClusterPage(
                         .filter(text -> !text.isEmpty())
                         .map(Words::of)
                         .toList(),
-                finding.cures().stream().map(cure -> advice(cure, cluster)).toList());
+                cures(finding, cluster));
+    }
+
+    private static List<Advice> cures(Finding finding, ClusterName cluster) {
+        return finding.plainCures().stream().map(cure -> advice(cure, cluster)).toList();
     }
 
     /// A command names its cluster, because the room in which it is pasted may have several.
@@ -131,7 +135,7 @@ record ClusterPage(
         var words = Words.of(cure.words().replaceFirst(":$", "."));
         return switch (cure) {
             case Cure.Command(_, var command) -> new Advice(words, naming(cluster, command), false);
-            case Cure.ByHand byHand -> new Advice(words, "", !byHand.lines().isEmpty());
+            case Cure.ByHand _, Cure.Choice _ -> new Advice(words, "", !cure.lines().isEmpty());
         };
     }
 

@@ -1,0 +1,48 @@
+package dev.quorate.core.advice;
+
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Report;
+import dev.quorate.core.finding.Subject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What to tell about one look.
+///
+/// - `findings`: in the order in which to act on them, with only the cures that work now
+/// - `first`: the finding whose cures are the next step; empty if nothing needs doing, or nothing can be done
+public record Advice(List<Finding> findings, Optional<Finding> first) {
+    public Advice {
+        findings = List.copyOf(findings);
+    }
+
+    /// The next step, in the order to follow it.
+    public List<Cure> next() {
+        return first.map(Finding::cures).orElse(List.of());
+    }
+
+    /// The commands of the chat in the next step.
+    public List<String> commands() {
+        return first.map(Finding::commands).orElse(List.of());
+    }
+
+    /// The next step in words. Where several things are wrong, it begins with the host that it is about.
+    public List<Report.Row> rows() {
+        var rows = new ArrayList<Report.Row>();
+        first.ifPresent(finding -> {
+            where(finding).map(Report.Row::text).ifPresent(rows::add);
+            rows.addAll(FindingText.cures(finding));
+        });
+        return rows;
+    }
+
+    private Optional<String> where(Finding finding) {
+        var others = findings.stream().filter(other -> other.matters() && !other.subject().equals(finding.subject()));
+        return finding.subject() instanceof Subject.Host(var host)
+                        && others.anyMatch(other -> !other.cures().equals(finding.cures()))
+                ? FindingText.alsoNeededOn(finding, findings).or(() -> Optional.of("Begin with " + host + "."))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,128 @@
+package dev.quorate.core.advice;
+
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Refusal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// The one answer to "what should a person do next?". Questions, refusals, halted runs, the watch and the page all ask
+/// it. Each command is planned on the same look before it is shown. One that would be refused is left out, and what its
+/// refusal needs takes its place.
+public final class Advisor {
+    private final Planner planner;
+    private final ClusterState seen;
+    private final Map<String, Optional<Refusal>> refusals = new HashMap<>();
+
+    public Advisor(Planner planner, ClusterState seen) {
+        this.planner = planner;
+        this.seen = seen;
+    }
+
+    public Advice advice() {
+        return on(Findings.in(seen));
+    }
+
+    /// `found` are findings of this look, in the order in which to act on them.
+    public Advice on(List<Finding> found) {
+        var checked = found.stream()
+                .map(finding -> finding.withCures(working(finding.cures())))
+                .toList();
+        var curable = IntStream.range(0, found.size())
+                .filter(at -> found.get(at).matters() && !checked.get(at).cures().isEmpty())
+                .boxed()
+                .toList();
+        var first = curable.stream()
+                .filter(at -> isDirect(found.get(at)))
+                .findFirst()
+                .or(() -> curable.stream().findFirst());
+        return new Advice(checked, first.map(checked::get));
+    }
+
+    /// What refuses one cure is often another finding, whose own cure is the better way. But nothing overtakes a finding
+    /// that puts data at stake, and a slow or unexplained member overtakes nothing.
+    private boolean isDirect(Finding finding) {
+        return Findings.comesFirst(finding)
+                || (refusalOf(finding.cures().getFirst()).isEmpty()
+                        && finding.layer() != Layer.UNKNOWN
+                        && finding.layer() != Layer.LOAD);
+    }
+
+    /// Returns the refusal without the commands that would be refused too, and with the next step at its end.
+    public Refusal completed(Refusal refusal, Advice advice) {
+        var instead = new Instead(refusal.instead()).without(this::isRefused);
+        if (advice.first().isEmpty() || instead.covers(advice.next())) {
+            return new Refusal(refusal.what(), refusal.why(), instead.text());
+        }
+        var step = FindingText.inOneText(advice.rows());
+        var cause = advice.first()
+                .map(Finding::summary)
+                .filter(summary -> !refusal.why().contains(summary))
+                .map(summary -> summary + "\n")
+                .orElse("");
+        return new Refusal(
+                refusal.what(), refusal.why(), (instead.onlyRefers() ? "" : instead.text() + "\n") + cause + step);
+    }
+
+    /// A command that follows work by hand stays: no look from before that work can judge it.
+    private List<Cure> working(List<Cure> cures) {
+        var kept = new ArrayList<Cure>();
+        for (var cure : cures) {
+            switch (cure) {
+                case Cure.ByHand(var words, var lines) ->
+                    kept.add(new Cure.ByHand(
+                            new Instead(words).without(this::isRefused).text(), lines));
+                case Cure.Choice(var question, var yes, var no) -> kept.addAll(choice(question, working(yes), working(no)));
+                case Cure.Command command -> {
+                    if (!isRefused(command.command()) || kept.stream().anyMatch(Cure.ByHand.class::isInstance)) {
+                        kept.add(command);
+                    } else if (cure.equals(cures.getFirst())) {
+                        return needs(command, refusalOf(command).orElseThrow());
+                    }
+                }
+            }
+        }
+        return kept;
+    }
+
+    private static List<Cure> choice(String question, List<Cure> yes, List<Cure> no) {
+        return yes.isEmpty() || no.isEmpty() ? yes : List.of(new Cure.Choice(question, yes, no));
+    }
+
+    /// Returns what the refusal asks for. That is nothing if it only refers back to the diagnosis.
+    private List<Cure> needs(Cure.Command refused, Refusal refusal) {
+        var instead = new Instead(refusal.instead()).without(this::isRefused);
+        if (instead.onlyRefers()) {
+            return List.of();
+        }
+        return instead.soleCommand()
+                .filter(command -> planner.plan(command, seen).isPresent())
+                .<List<Cure>>map(command -> List.of(refused.replacedBy(refusal.why(), command)))
+                .orElseGet(() -> instead.asksAgain()
+                        ? List.of(new Cure.ByHand(refusal.why() + " " + instead.beforeAskingAgain()), refused.afterwards())
+                        : List.of(new Cure.ByHand(refusal.why() + " " + instead.text())));
+    }
+
+    private Optional<Refusal> refusalOf(Cure cure) {
+        return cure instanceof Cure.Command(_, var command) ? refusalOf(command) : Optional.empty();
+    }
+
+    private boolean isRefused(String command) {
+        return refusalOf(command).isPresent();
+    }
+
+    private Optional<Refusal> refusalOf(String command) {
+        return refusals.computeIfAbsent(
+                command,
+                _ -> planner.plan(command, seen).filter(Refusal.class::isInstance).map(Refusal.class::cast));
+    }
+}

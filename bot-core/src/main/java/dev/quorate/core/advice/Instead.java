@@ -1,0 +1,77 @@
+package dev.quorate.core.advice;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.finding.Cure;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The sentences that say what to do, as a refusal or a cure by hand has them. They are read as a person reads them, so
+/// that the commands that are checked are those that would be pasted, whichever runbook wrote them.
+///
+/// A command after "then", "afterwards" or "when" is for later. It cannot be checked yet.
+record Instead(String text) {
+    private static final Pattern COMMAND = Pattern.compile("`([a-z][\\w.:, -]*)`");
+    private static final Pattern LATER = Pattern.compile("(?i)\\b(?:then|afterwards|when|later|once)\\b");
+    private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) (?=[A-Z`\\d])");
+    private static final Pattern REFERENCE =
+            Pattern.compile("(?:Ask again\\. .*|.*\\b[Aa]sk `(?:diagnose|health)[^`]*`[^`.]*\\.)");
+    private static final Pattern ONE_COMMAND = Pattern.compile("(?:[^`.]*\\band ask|Ask) " + COMMAND + "[.:,].*");
+    private static final Pattern AGAIN = Pattern.compile("(?:[.,] [Tt]hen|,? and) ask again\\.");
+
+    /// Leaves out each sentence that begins with a refused command. Elsewhere `diagnose` stands in for that command,
+    /// because the sentence has more to say.
+    Instead without(Predicate<String> isRefused) {
+        var kept = SENTENCE_END
+                .splitAsStream(text)
+                .flatMap(sentence -> checked(sentence, isRefused).stream())
+                .collect(Collectors.joining(" "));
+        return new Instead(kept.isEmpty() ? "Ask " + BotCommand.DIAGNOSE + "." : kept);
+    }
+
+    private static Optional<String> checked(String sentence, Predicate<String> isRefused) {
+        var first = COMMAND.matcher(sentence)
+                .results()
+                .filter(found -> !LATER.matcher(sentence).region(0, found.start()).find())
+                .filter(found -> isRefused.test(found.group(1)))
+                .findFirst();
+        if (first.isEmpty()) {
+            return Optional.of(sentence);
+        }
+        var before = sentence.substring(0, first.get().start());
+        return before.endsWith(" and ask ") || before.contains("\n")
+                ? Optional.of(before + BotCommand.DIAGNOSE + ".")
+                : Optional.empty();
+    }
+
+    /// Whether it says nothing but to ask for the diagnosis.
+    boolean onlyRefers() {
+        return REFERENCE.matcher(text).matches()
+                && (text.startsWith("Ask ") || text.startsWith("Keep ") || text.startsWith("Bring back the quorum"));
+    }
+
+    /// Returns the command if it is the first thing to do.
+    Optional<String> soleCommand() {
+        return Optional.of(ONE_COMMAND.matcher(text))
+                .filter(found -> found.matches() && (text.startsWith("Ask ") || text.startsWith("Keep ")))
+                .map(found -> found.group(1));
+    }
+
+    /// Whether it already says what these cures begin with.
+    boolean covers(List<Cure> cures) {
+        var first = cures.getFirst();
+        return first instanceof Cure.Command(_, var command)
+                ? text.contains("`" + command + "`")
+                : text.contains(first.words());
+    }
+
+    boolean asksAgain() {
+        return AGAIN.matcher(text).find();
+    }
+
+    String beforeAskingAgain() {
+        return AGAIN.matcher(text).replaceFirst(".");
+    }
+}

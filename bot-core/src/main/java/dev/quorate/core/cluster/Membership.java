@@ -1,0 +1,107 @@
+package dev.quorate.core.cluster;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/// The one answer to "who are the members?". Without a quorum the list of the furthest copy counts, whether its member
+/// answers or only its database can be read. If that copy has no usable list, the next one's counts.
+///
+/// - `members`: empty if no list is known
+/// - `source`: the copy that the list is from; empty with a quorum
+record Membership(List<Member> members, Optional<Copy> source) {
+    static Membership of(ClusterState seen) {
+        if (seen.health() instanceof ClusterHealth.Clear clear) {
+            return new Membership(clear.members(), Optional.empty());
+        }
+        var hosts = seen.addresses().stream().filter(host -> !seen.isRetired(host)).toList();
+        return Copy.furthestFirst(hosts, host -> Copy.on(host, seen)).stream()
+                .map(host -> new Membership(reported(host, seen).orElseGet(() -> stored(host, seen)), Copy.on(host, seen)))
+                .filter(known -> !known.members().isEmpty())
+                .findFirst()
+                .orElse(new Membership(List.of(), Optional.empty()));
+    }
+
+    /// Whether the list proves that this member was removed. A list that is behind the member's data proves nothing.
+    boolean lacks(MemberId member, Optional<Copy> data) {
+        return !members.isEmpty()
+                && members.stream().noneMatch(listed -> listed.id().equals(member))
+                && source.filter(list -> data.filter(list::lacksCommittedOf).isPresent()).isEmpty();
+    }
+
+    private static Optional<List<Member>> reported(Address host, ClusterState seen) {
+        return seen.answered().stream()
+                .filter(view -> view.endpoint().address().equals(host))
+                .map(view -> view.reading() instanceof EndpointView.NotCurrent(_, var listed) ? listed : List.<Member>of())
+                .filter(listed -> !listed.isEmpty())
+                .findFirst();
+    }
+
+    /// A list without its own member is that of a snapshot, from before the restore.
+    private static List<Member> stored(Address host, ClusterState seen) {
+        var entries = data(host, seen).flatMap(HostView.DataDirectory::database).map(DatabaseEnd::members).orElse(List.of());
+        return entries.stream().anyMatch(entry -> holds(host, entry, seen)) ? placed(entries, seen) : List.of();
+    }
+
+    /// Up to etcd 3.5 a database may keep removed members, so each host gets one entry at most: that of its log, or else
+    /// one with its peer URL. An entry that fits no host counts only while a host is out of sight that it may belong to.
+    private static List<Member> placed(List<StoredMembers.One> entries, ClusterState seen) {
+        var hosts = Stream.concat(seen.addresses().stream(), seen.endpoints().stream().map(view -> view.endpoint().address()))
+                .distinct()
+                .toList();
+        var left = new ArrayList<>(entries);
+        var placed = new LinkedHashMap<Address, Member>();
+        List<BiPredicate<Address, StoredMembers.One>> rules = List.of(
+                (host, entry) -> holds(host, entry, seen),
+                (host, entry) -> advertises(host, entry, seen),
+                (host, entry) -> seen.facts(host).isEmpty()
+                        && hosts.stream().noneMatch(other -> advertises(other, entry, seen)));
+        for (var rule : rules) {
+            for (var host : hosts) {
+                left.stream()
+                        .filter(entry -> !placed.containsKey(host) && rule.test(host, entry))
+                        .findFirst()
+                        .ifPresent(entry -> {
+                            left.remove(entry);
+                            placed.put(host, member(entry, host, seen));
+                        });
+            }
+        }
+        return placed.values().stream().sorted().toList();
+    }
+
+    private static boolean holds(Address host, StoredMembers.One entry, ClusterState seen) {
+        return data(host, seen)
+                .flatMap(HostView.DataDirectory::wal)
+                .filter(log -> log.member().equals(entry.id()))
+                .isPresent();
+    }
+
+    private static boolean advertises(Address host, StoredMembers.One entry, ClusterState seen) {
+        return Url.parse(entry.peerUrl())
+                .filter(url -> url.host().equalsIgnoreCase(host.value())
+                        || seen.unit(host)
+                                .filter(unit -> UnitUrls.of(unit, "ETCD_INITIAL_ADVERTISE_PEER_URLS").contains(url))
+                                .isPresent())
+                .isPresent();
+    }
+
+    /// The entry has no name, so its id stands for that. The client URL says on which host the member was found.
+    private static Member member(StoredMembers.One entry, Address host, ClusterState seen) {
+        var like = seen.endpoints().getFirst().endpoint();
+        var client = new Url(like.scheme(), host.value(), like.port());
+        return new Member(
+                entry.id(),
+                entry.id().hex(),
+                List.of(Url.parse(entry.peerUrl()).orElse(client)),
+                List.of(client),
+                entry.learner());
+    }
+
+    private static Optional<HostView.DataDirectory> data(Address host, ClusterState seen) {
+        return seen.facts(host).flatMap(HostView.Facts::data);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.quorate.runbooks.night;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// One thing that an answer tells a person to do. It is read from the answer's text, as somebody would who knows
+/// nothing about etcd.
+sealed interface Instruction {
+    record Type(String command) implements Instruction {}
+
+    record Shell(int host, String line) implements Instruction {}
+
+    record BringBack(List<Integer> hosts) implements Instruction {}
+
+    record RaiseQuota(int host) implements Instruction {}
+
+    /// `minor` is as in `3.5`.
+    record Install(int host, String minor) implements Instruction {}
+
+    Pattern ADDRESS = Pattern.compile("10\\.0\\.1\\.(\\d+)");
+    Pattern CHOICE = Pattern.compile("(?s)Is (.*?) coming back\\?.*?If so: (.*)If not: (.*)");
+
+    /// A command stands in backticks or on a line of its own. One with a placeholder has capitals.
+    Pattern ANY = Pattern.compile(
+            "(?m)(?:`|^  )(?<command>(?:(?:replace|add|promote|remove|move|restart|start) member |restart members"
+                    + "|(?:recover|restore) cluster from |defragment cluster|free space|mount disk on |fix (?:owner|peer)"
+                    + "|(?:abort|retry|resume) )(?:[^`A-Z\\n]|(?<=\\d)[TZ])*)(?:`|$)"
+                    + "|(?:`|^  )(?<shell>(?:systemctl stop|mv -nT|rm -f /run)[^`\\n]*)"
+                    + "|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?: and 10\\.0\\.1\\.\\d+)*)"
+                    + "|(?<quota>raise quota-backend-bytes)"
+                    + "|(?<!first )[Ii]nstall (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
+
+    /// Returns the work by hand up to the first command, and that command.
+    static List<Instruction> in(String answer, IntPredicate isComingBack) {
+        var choice = CHOICE.matcher(answer);
+        var text = choice.find()
+                ? answer.substring(0, choice.start())
+                        + choice.group(hostsIn(choice.group(1)).stream().anyMatch(isComingBack::test) ? 2 : 3)
+                : answer;
+        var found = ANY.matcher(text);
+        var all = new ArrayList<Instruction>();
+        while ((all.isEmpty() || !(all.getLast() instanceof Type)) && found.find()) {
+            all.add(read(found, text));
+        }
+        return all;
+    }
+
+    private static Instruction read(Matcher found, String text) {
+        if (found.group("command") != null) {
+            return new Type(found.group("command"));
+        }
+        if (found.group("away") != null) {
+            return new BringBack(hostsIn(found.group("away")));
+        }
+        var host = found.group("on") != null ? Integer.parseInt(found.group("on")) : hostOf(found, text);
+        if (found.group("minor") != null) {
+            return new Install(host, found.group("minor"));
+        }
+        return found.group("quota") != null ? new RaiseQuota(host) : new Shell(host, found.group("shell"));
+    }
+
+    /// The host that follows as "on HOST", or else the last one that was named so.
+    private static int hostOf(Matcher found, String text) {
+        var after = Pattern.compile("`? on " + ADDRESS).matcher(text).region(found.end(), text.length());
+        return after.lookingAt()
+                ? Integer.parseInt(after.group(1))
+                : Pattern.compile("\\b[Oo]n " + ADDRESS)
+                        .matcher(text.substring(0, found.start()))
+                        .results()
+                        .map(named -> Integer.parseInt(named.group(1)))
+                        .reduce((_, last) -> last)
+                        .orElseGet(() -> hostsIn(text).getFirst());
+    }
+
+    private static List<Integer> hostsIn(String text) {
+        return ADDRESS.matcher(text).results().map(found -> Integer.parseInt(found.group(1))).toList();
+    }
+}
