@@ -1,6 +1,5 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.Copy;
@@ -54,18 +53,14 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
     }
 
     private Optional<Refusal> refusal(List<EtcdHost> places) {
-        if (places.size() < cluster.memberHosts().size()) {
+        var unowned = cluster.bare().stream()
+                .filter(host -> cluster.seen().answered().stream()
+                        .anyMatch(view -> view.endpoint().address().equals(host)))
+                .findFirst();
+        if (unowned.isPresent()) {
             return Optional.of(refusals.no(
-                    "I can only work on " + places.size() + " of its "
-                            + cluster.memberHosts().size() + " hosts, and not on "
-                            + cluster.memberHosts().stream()
-                                    .filter(host -> places.stream()
-                                            .noneMatch(place -> place.address().equals(host)))
-                                    .map(Address::value)
-                                    .collect(Collectors.joining(" and "))
-                            + ".",
-                    "Make every host reachable, with etcd's unit installed. If a host is gone for good, remove"
-                            + " it from `endpoints` in my configuration. Then ask again."));
+                    "etcd answers on " + unowned.get() + ", but no systemd unit runs it there, so I cannot stop it.",
+                    "Run it from a unit, or end that process. Then ask again."));
         }
         var version = version(places);
         return places.stream()
@@ -281,9 +276,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                         + ", so I cannot disable it. Do not reboot that host during the run."));
         remarks.addAll(new KeptCopies(cluster.seen())
                 .warnings(Copy.of(snapshot, cluster.seen().lineage())));
-        cluster.unreached()
-                .forEach(host -> remarks.add("WARNING: I cannot see the data on " + host.address()
-                        + ". If it is only cut off by the network, it may still serve newer data than the snapshot."));
+        remarks.addAll(new LostHosts(ask, cluster, refusals).remarks());
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
         return remarks;

@@ -1,13 +1,11 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
@@ -21,8 +19,6 @@ import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Makes a new cluster on the old hosts from a snapshot, for when no data directory
@@ -38,7 +34,7 @@ public final class RestoreCluster implements Runbook {
 
     @Override
     public Phrase phrase() {
-        return Phrase.of("restore cluster from SNAPSHOT:SNAPSHOT");
+        return Phrase.of("restore cluster from SNAPSHOT:SNAPSHOT [lost Y,Z:MEMBERS]");
     }
 
     @Override
@@ -140,11 +136,16 @@ public final class RestoreCluster implements Runbook {
         if (snapshot.isEmpty()) {
             return unknown(cluster.seen(), ask.word("SNAPSHOT"), refusals);
         }
+        var lost = new LostHosts(ask, cluster, refusals);
         return cluster.leftovers(ask)
                 .orElseGet(() -> ByHand.of(cluster.seen(), refusals)
                         .map(hands -> hands.restore(
-                                snapshot.get(), cluster.voters(), warnings(snapshot.get(), cluster.seen())))
-                        .or(() -> new RecoveryGuards(refusals, cluster).refusal(unreached(cluster)))
+                                snapshot.get(),
+                                cluster.voters(),
+                                ask.targets(LostHosts.SLOT),
+                                warnings(snapshot.get(), cluster.seen())))
+                        .or(() -> new RecoveryGuards(refusals, cluster).refusal(lost.absent()))
+                        .or(() -> lost.refusal(snapshot.get()))
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> new Restoration(ask, cluster, refusals, snapshot.get()).plan()));
     }
@@ -154,11 +155,6 @@ public final class RestoreCluster implements Runbook {
                         new Doubts(snapshot, seen).remarks().stream(),
                         new KeptCopies(seen).warnings(Copy.of(snapshot, seen.lineage())).stream())
                 .toList();
-    }
-
-    /// Unreachable hosts take no part in the restore, and the plan itself warns about them.
-    private static Set<Address> unreached(LostCluster cluster) {
-        return cluster.unreached().stream().map(HostView.Unreached::address).collect(Collectors.toSet());
     }
 
     private static Optional<Snapshot> snapshot(ClusterState seen, String word) {

@@ -13,6 +13,7 @@ import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.cluster.Version;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -176,8 +177,16 @@ public final class ByHand {
                 .forEach(seat -> ask("add member " + seat.name() + " at " + seat.host()));
     }
 
-    public Refusal restore(Snapshot snapshot, List<Member> voters, List<String> warnings) {
-        var seats = seats(voters);
+    public Refusal restore(Snapshot snapshot, List<Member> voters, List<Target> lost, List<String> warnings) {
+        var all = seats(voters);
+        var seats = all.stream()
+                .filter(seat -> lost.stream().noneMatch(target -> seat.isCalled(target.word())))
+                .toList();
+        if (seats.isEmpty() || seats.size() + lost.size() != all.size()) {
+            return refusals.no(
+                    "`lost` must name some of the members, each once: " + hosts(all) + ".",
+                    "Correct it, then ask again.");
+        }
         var list = seats.stream().map(seat -> seat.name() + "=" + seat.peer()).collect(Collectors.joining(","));
         var fresh = "$DATA/new." + Stamp.suffix(seen);
         lines.add("On " + hosts(seats) + ": `" + HandCommands.REVISION

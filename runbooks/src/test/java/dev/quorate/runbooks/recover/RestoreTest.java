@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The last resort: a new cluster from a snapshot. Its plan, its refusals, and a rehearsal.
 class RestoreTest {
@@ -103,7 +104,17 @@ class RestoreTest {
                         "restore cluster from other.db",
                         lost(SceneFactory.OLD),
                         "The newest are prod-eu-20261122T004140Z.db"),
-                no("a host that is gone", LATEST, RecoverPlansTest.gone(lost(SceneFactory.OLD), 3), "2 of its 3 hosts"),
+                no(
+                        "a host that is gone",
+                        LATEST,
+                        RecoverPlansTest.gone(lost(SceneFactory.OLD), 3),
+                        "`restore cluster from prod-eu-20261122T004140Z.db lost 10.0.1.3`"),
+                no(
+                        "one of two hosts that are gone named as lost",
+                        LATEST + " lost 10.0.1.3",
+                        RecoverPlansTest.gone(RecoverPlansTest.gone(lost(SceneFactory.OLD), 3), 2),
+                        "lost 10.0.1.2,10.0.1.3`"),
+                no("a lost host that answers", LATEST + " lost 10.0.1.3", lost(SceneFactory.OLD), "answers me over SSH"),
                 no(
                         "a host without the tool that restores",
                         LATEST,
@@ -211,6 +222,31 @@ class RestoreTest {
             assertThat(bot.outcomeAfter(told).text()).startsWith("done: ").contains("3 voters, 3 healthy");
             assertThat(bot.kinds().substring(acts.length() + 1))
                     .startsWith("Disable Disable Disable Fence Fence Fence");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void the_restore_goes_on_without_the_hosts_that_are_named_as_lost(int left) throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.runs("save snapshot");
+            bot.outcome();
+            for (var number = 1; number <= 3; number++) {
+                if (number <= left) {
+                    bot.cluster.wipe(number);
+                } else {
+                    bot.cluster.powerOff(number);
+                }
+            }
+            var refusal = bot.refusal("alice", LATEST);
+            var offered = refusal.substring(refusal.indexOf("`restore cluster") + 1, refusal.lastIndexOf('`'));
+
+            var told = bot.told();
+            bot.runs(offered);
+
+            assertThat(bot.outcomeAfter(told).text()).startsWith("done: ");
+            assertThat(bot.cluster.members()).hasSize(left);
+            assertThat(bot.chat.told().get(told).notice().text()).contains("You named 10.0.1.3 as lost");
         }
     }
 

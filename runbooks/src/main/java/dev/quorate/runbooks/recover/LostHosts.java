@@ -1,0 +1,90 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.runbooks.steps.Refusals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// The hosts that take no part in a restore. A member's host is left out only if the asker has named it after `lost`.
+/// Any other host that is out of reach only gets a warning, because it cannot talk to a cluster with another id.
+record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
+    static final String SLOT = "Y,Z";
+
+    /// Returns the hosts that are out of reach, and those that the asker says are.
+    Set<Address> absent() {
+        var absent = new TreeSet<>(named());
+        absent.addAll(unreached());
+        return absent;
+    }
+
+    Optional<Refusal> refusal(Snapshot snapshot) {
+        if (cluster.places().isEmpty()) {
+            return Optional.of(refusals.no(
+                    "I reach no host that has etcd's unit. The hosts are " + cluster.hostList() + ".",
+                    "Make at least one of them reachable, with etcd's unit installed. Then ask again."));
+        }
+        var gone = ofMembers();
+        var isOne = gone.size() == 1;
+        return named().containsAll(gone)
+                ? Optional.empty()
+                : Optional.of(refusals.no(
+                        "I cannot reach " + listed(gone) + ", so I can only restore "
+                                + cluster.places().size() + " of the "
+                                + (cluster.places().size() + gone.size()) + " members.",
+                        (isOne
+                                        ? "Make it reachable and ask again, because it may have newer data. If it is off"
+                                                + " and stays off, ask "
+                                        : "Make them reachable and ask again, because they may have newer data. If they"
+                                                + " are off and stay off, ask ")
+                                + BotCommand.restore(snapshot).losing(gone) + "."));
+    }
+
+    List<String> remarks() {
+        var remarks = new ArrayList<String>();
+        var gone = ofMembers();
+        gone.forEach(host -> remarks.add("WARNING: You named " + host + " as lost, so it is not in the restored"
+                + " cluster. It may have newer data than the snapshot. It must never start with that data again."));
+        if (2 * gone.size() > cluster.arithmetic().seats().size()) {
+            remarks.add("WARNING: If " + listed(gone) + " are only cut off by the network, they are the majority and"
+                    + " still serve. Clients would then write to two clusters.");
+        }
+        unreached().stream()
+                .filter(host -> !gone.contains(host))
+                .forEach(host -> remarks.add("WARNING: I cannot see the data on " + host
+                        + ". If it is only cut off by the network, it may still serve newer data than the snapshot."));
+        cluster.bare()
+                .forEach(host -> remarks.add(
+                        "WARNING: " + host + " has no etcd unit, so it is not in the restored cluster."));
+        return remarks;
+    }
+
+    private List<Address> ofMembers() {
+        return unreached().stream()
+                .filter(host -> cluster.memberHosts().contains(host)
+                        || cluster.voters().stream().anyMatch(voter -> voter.isAt(host)))
+                .toList();
+    }
+
+    private List<Address> unreached() {
+        return cluster.unreached().stream().map(HostView.Unreached::address).toList();
+    }
+
+    private List<Address> named() {
+        return ask.targets(SLOT).stream()
+                .map(target -> cluster.named(target).stream().findFirst().orElseGet(() -> new Address(target.word())))
+                .toList();
+    }
+
+    private static String listed(List<Address> hosts) {
+        return hosts.stream().map(Address::value).collect(Collectors.joining(" and "));
+    }
+}
