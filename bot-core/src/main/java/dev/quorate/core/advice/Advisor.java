@@ -6,13 +6,17 @@ import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /// The one answer to "what should a person do next?". Questions, refusals, halted runs, the watch and the page all ask
@@ -21,7 +25,7 @@ import java.util.stream.IntStream;
 public final class Advisor {
     private final Planner planner;
     private final ClusterState seen;
-    private final Map<String, Optional<Refusal>> refusals = new HashMap<>();
+    private final Map<String, Optional<Planned>> answers = new HashMap<>();
 
     public Advisor(Planner planner, ClusterState seen) {
         this.planner = planner;
@@ -85,8 +89,8 @@ public final class Advisor {
                 case Cure.Command command -> {
                     if (!isRefused(command.command()) || kept.stream().anyMatch(Cure.ByHand.class::isInstance)) {
                         kept.add(command);
-                    } else if (cure.equals(cures.getFirst())) {
-                        return needs(command, refusalOf(command).orElseThrow());
+                    } else if (cure.equals(cures.getFirst()) && cures.stream().noneMatch(this::isAccepted)) {
+                        return needs(command, new HashSet<>());
                     }
                 }
             }
@@ -98,14 +102,20 @@ public final class Advisor {
         return yes.isEmpty() || no.isEmpty() ? yes : List.of(new Cure.Choice(question, yes, no));
     }
 
-    /// Returns what the refusal asks for. That is nothing if it only refers back to the diagnosis.
-    private List<Cure> needs(Cure.Command refused, Refusal refusal) {
+    /// Returns what the refusal asks for. If that is a command that is refused too, it is what that one needs. It is
+    /// nothing if the refusal only refers back to the diagnosis.
+    private List<Cure> needs(Cure.Command refused, Set<String> followed) {
+        var refusal = refusalOf(refused).orElseThrow();
+        var plans = new Instead(refusal.instead()).commands().stream().filter(command -> planned(command).isPresent()).toList();
+        if (!plans.isEmpty() && plans.stream().allMatch(this::isRefused) && followed.add(refused.command())) {
+            return needs(refused.replacedBy(refusal.why(), plans.getFirst()), followed);
+        }
         var instead = new Instead(refusal.instead()).without(this::isRefused);
         if (instead.onlyRefers()) {
             return List.of();
         }
         return instead.soleCommand()
-                .filter(command -> planner.plan(command, seen).isPresent())
+                .filter(command -> planned(command).isPresent())
                 .<List<Cure>>map(command -> List.of(refused.replacedBy(refusal.why(), command)))
                 .orElseGet(() -> instead.asksAgain()
                         ? List.of(new Cure.ByHand(refusal.why() + " " + instead.beforeAskingAgain()), refused.afterwards())
@@ -121,8 +131,14 @@ public final class Advisor {
     }
 
     private Optional<Refusal> refusalOf(String command) {
-        return refusals.computeIfAbsent(
-                command,
-                _ -> planner.plan(command, seen).filter(Refusal.class::isInstance).map(Refusal.class::cast));
+        return planned(command).filter(Refusal.class::isInstance).map(Refusal.class::cast);
+    }
+
+    private boolean isAccepted(Cure cure) {
+        return cure instanceof Cure.Command(_, var command) && planned(command).orElse(null) instanceof Plan;
+    }
+
+    private Optional<Planned> planned(String command) {
+        return answers.computeIfAbsent(command, _ -> planner.plan(command, seen));
     }
 }

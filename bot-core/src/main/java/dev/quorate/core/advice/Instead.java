@@ -5,8 +5,10 @@ import dev.quorate.core.finding.Cure;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The sentences that say what to do, as a refusal or a cure by hand has them. They are read as a person reads them, so
 /// that the commands that are checked are those that would be pasted, whichever runbook wrote them.
@@ -31,11 +33,17 @@ record Instead(String text) {
         return new Instead(kept.isEmpty() ? "Ask " + BotCommand.DIAGNOSE + "." : kept);
     }
 
+    /// What stands in backticks and is not for later. Not all of it need be a command of the chat.
+    List<String> commands() {
+        return SENTENCE_END.splitAsStream(text).flatMap(Instead::forNow).map(found -> found.group(1)).toList();
+    }
+
+    private static Stream<MatchResult> forNow(String sentence) {
+        return COMMAND.matcher(sentence).results().filter(found -> !LATER.matcher(sentence).region(0, found.start()).find());
+    }
+
     private static Optional<String> checked(String sentence, Predicate<String> isRefused) {
-        var first = COMMAND.matcher(sentence)
-                .results()
-                .filter(found -> !LATER.matcher(sentence).region(0, found.start()).find())
-                .filter(found -> isRefused.test(found.group(1)))
+        var first = forNow(sentence).filter(found -> isRefused.test(found.group(1)))
                 .findFirst();
         if (first.isEmpty()) {
             return Optional.of(sentence);

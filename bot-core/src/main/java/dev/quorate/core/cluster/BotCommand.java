@@ -81,7 +81,7 @@ public record BotCommand(Verb verb, String object, String clause) {
     /// Takes the name from the host's settings. If they have none that is free, the address is the name.
     public static BotCommand add(Address host, ClusterState seen) {
         var name = seen.unit(host)
-                .map(HostView.UnitFacts::memberName)
+                .flatMap(unit -> unit.setting("ETCD_NAME"))
                 .filter(Address::isValid)
                 .filter(own -> !(seen.health() instanceof ClusterHealth.Clear clear)
                         || clear.members().stream()

@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Spares;
+import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Detector;
@@ -14,7 +16,7 @@ import dev.quorate.core.finding.Severity;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Most configured endpoints are no members, as after a recovery that was aborted half way.
+/// Hosts that should be members are none: a plan has left them out half way, or most configured endpoints are no members.
 
 final class FewMembers implements Detector {
     static final Code FEW = new Code(
@@ -32,29 +34,48 @@ final class FewMembers implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear clear)
-                || 2 * clear.voters().size() >= seen.endpoints().size()) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
             return List.of();
         }
         var voters = clear.voters();
-        return List.of(FEW.inCluster("Most members are gone: my configuration has "
-                        + seen.endpoints().size() + " endpoints, and "
-                        + (voters.size() == 1 ? "1 voter is" : voters.size() + " voters are") + " left.")
-                .meaning("Losing " + voters.stream().map(Member::where).collect(Collectors.joining(" or "))
-                        + " stops the cluster.")
-                .curedBy(cure(seen, clear)));
+        var outside = seen.endpoints().stream()
+                .map(view -> view.endpoint().address())
+                .filter(host -> clear.members().stream().noneMatch(member -> member.isAt(host)))
+                .toList();
+        if (2 * voters.size() < seen.endpoints().size()) {
+            return List.of(FEW.inCluster("Most members are gone: my configuration has " + seen.endpoints().size() + " endpoints, and "
+                            + (voters.size() == 1 ? "1 voter is" : voters.size() + " voters are") + " left.")
+                    .meaning("Losing " + voters.stream().map(Member::where).collect(Collectors.joining(" or ")) + " stops the cluster.")
+                    .curedBy(cures(outside, clear, seen)));
+        }
+        var leftOut = outside.stream().filter(seen.lineage().heldDown()::contains).toList();
+        return leftOut.isEmpty()
+                ? List.of()
+                : List.of(FEW.inCluster("A plan that did not finish has left " + LostQuorum.names(leftOut) + " out of the cluster.")
+                        .shownBy(Clue.read(seen.at(), clear.quorum().words()))
+                        .curedBy(cures(leftOut, clear, seen)));
     }
 
-    private static Cure cure(ClusterState seen, ClusterHealth.Clear clear) {
-        return seen.hosts().stream()
-                .filter(host -> clear.members().stream().noneMatch(member -> member.isAt(host.address())))
-                .flatMap(host ->
-                        host.unit().flatMap(unit -> unit.setting("ETCD_NAME")).filter(Address::isValid).stream()
-                                .<Cure>map(name -> new Cure.Command(
-                                        "Bring the others back, one at a time:", BotCommand.add(name, host.address()))))
+    /// No member is added before all others are healthy voters, and their findings say how.
+    private static List<Cure> cures(List<Address> outside, ClusterHealth.Clear clear, ClusterState seen) {
+        if (clear.healthyVoters().size() < clear.members().size()) {
+            return List.of();
+        }
+        var away = outside.stream().filter(host -> GoneHost.isAway(host, seen)).toList();
+        var otherwise = Spares.in(seen).stream()
                 .findFirst()
-                .orElseGet(() ->
-                        new Cure.ByHand("Bring the others back with `add member`, or take them out of `endpoints` in my"
-                                + " configuration."));
+                .map(spare -> adding("Add another host.", spare, seen))
+                .orElse(new Cure.ByHand("Prepare other hosts and add them, or take those that have left out of `endpoints` in my configuration."));
+        return List.of(outside.stream()
+                .filter(host -> seen.unit(host).isPresent())
+                .findFirst()
+                .map(host -> adding("Bring the others back, one at a time:", host, seen))
+                .orElseGet(() -> away.isEmpty()
+                        ? otherwise
+                        : new Cure.Choice(GoneHost.question(away), GoneHost.bringingBack(away), List.of(otherwise))));
+    }
+
+    private static Cure adding(String words, Address host, ClusterState seen) {
+        return new Cure.Command(words, BotCommand.add(host, seen));
     }
 }

@@ -42,10 +42,10 @@ public final class Findings {
         var found = new ArrayList<>(Detectors.in(seen));
         found.addAll(new Unexplained(seen, List.copyOf(found)).findings());
         var all = List.copyOf(found);
-        found.removeIf(finding -> Backlog.isPartOfPause(finding, all));
+        found.removeIf(finding -> Backlog.isPartOfPause(finding, all) || new LostQuorum(seen, all).explains(finding));
         var quorum = new LostQuorum(seen, List.copyOf(found)).finding().filter(_ -> !isPaused(seen, all));
         quorum.ifPresent(found::add);
-        var weighed = seen.exam().underWay().map(run -> beside(run, found)).orElseGet(() -> together(found));
+        var weighed = seen.exam().underWay().map(run -> beside(run, found, seen)).orElseGet(() -> together(found));
         var mayReplace = weighed.stream().noneMatch(Findings::forbidsReplacing);
         return weighed.stream()
                 .map(finding -> finding.layer() == Layer.DATA && !mayReplace
@@ -99,20 +99,21 @@ public final class Findings {
 
     /// What a run has stopped, emptied or added is no fault, and no other plan can run beside it. Only a cause on a
     /// host or with the bot still counts, since it may be why the run has halted.
-    private static List<Finding> beside(OpenRun run, List<Finding> found) {
+    private static List<Finding> beside(OpenRun run, List<Finding> found, ClusterState seen) {
         var causes = found.stream()
                 .filter(finding -> run.hosts().isEmpty() || !isExplainedBy(run, finding))
                 .toList();
         return causes.stream()
                 .map(finding -> finding.withCures(
-                        finding.code().equals(OwnRun.HALTED) ? new StandingRun(run, causes).cures() : byHand(finding.cures())))
+                        finding.code().equals(OwnRun.HALTED) ? new StandingRun(run, causes, seen).cures() : byHand(finding.cures())))
                 .toList();
     }
 
-    private static List<Cure> byHand(List<Cure> cures) {
+    /// What can be done before any plan.
+    static List<Cure> byHand(List<Cure> cures) {
         return cures.stream()
                 .flatMap(cure -> cure instanceof Cure.Choice choice ? choice.yes().stream() : Stream.of(cure))
-                .filter(Cure.ByHand.class::isInstance)
+                .takeWhile(Cure.ByHand.class::isInstance)
                 .toList();
     }
 
@@ -158,8 +159,8 @@ public final class Findings {
     /// The bot's own trouble comes first, since it makes all else doubtful. Next comes what puts data at stake.
     private static int rank(Finding finding) {
         if (!finding.matters()) {
-            return 5;
-        }
+ return 6;
+}
         if (finding.layer() == Layer.BOT) {
             return 0;
         }
@@ -168,9 +169,9 @@ public final class Findings {
             return 1;
         }
         if (finding.code().equals(LostQuorum.WAITING)) {
-            return 4;
-        }
+ return finding.cures().isEmpty() ? 5 : 3;
+}
         // A host may never come back, so what a plan can cure does not wait for it.
-        return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHost.CODE) ? 3 : 2;
+        return finding.layer() == Layer.UNKNOWN || finding.code().equals(UnreachableHost.CODE) ? 4 : 2;
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.core.cluster.Spares;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Cure;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The cures for a member whose host does not answer. No look can tell a host that is off from one that is gone for
 /// good, so a person is asked.
@@ -33,20 +34,20 @@ final class GoneHost {
                 ? clear.members().stream()
                         .filter(member -> member.address().equals(host) && isGone(member, clear, seen))
                         .findFirst()
-                        .map(_ -> List.<Cure>of(new Cure.Choice(question(List.of(host)), back, List.of(without(host, clear, seen)))))
+                        .map(_ -> List.<Cure>of(new Cure.Choice(question(List.of(host)), back, without(host, clear, seen))))
                         .orElse(back)
                 : back;
     }
 
     /// etcd adds no member while another voter is down.
-    private static Cure without(Address host, ClusterHealth.Clear clear, ClusterState seen) {
+    private static List<Cure> without(Address host, ClusterHealth.Clear clear, ClusterState seen) {
         var isOnlyOne = clear.healthyVoters().size() + 1 == clear.members().size() && clear.learners().isEmpty();
-        return Spares.in(seen).stream()
+        var replacement = Spares.in(seen).stream()
                 .filter(_ -> isOnlyOne)
-                .findFirst()
-                .map(spare -> new Cure.Command("Give its place to " + spare + ".", BotCommand.replace(host, spare)))
-                .orElseGet(() -> new Cure.Command(
-                        "Remove its member. You can add another host afterwards.", BotCommand.remove(host)));
+                .limit(1)
+                .<Cure>map(spare -> new Cure.Command("Give its place to " + spare + ".", BotCommand.replace(host, spare)));
+        var removal = new Cure.Command("To go on with one member less, remove it.", BotCommand.remove(host));
+        return Stream.concat(replacement, Stream.of(removal)).toList();
     }
 
     private static boolean isGone(Member member, ClusterHealth.Clear clear, ClusterState seen) {

@@ -31,7 +31,7 @@ public record LastResort(ClusterState seen) {
     /// damaged. Data that could not be read comes last, and among equals a voter comes first.
     public Optional<Address> survivor() {
         var away = away();
-        var hosts = Stream.concat(seen.voterHosts().stream(), seen.addresses().stream())
+        var hosts = Stream.concat(seen.voterHosts().stream().sorted(), seen.addresses().stream())
                 .distinct()
                 .filter(host -> !seen.isRetired(host) && !away.contains(host) && mayHaveData(host))
                 .toList();

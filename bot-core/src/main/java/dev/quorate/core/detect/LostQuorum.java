@@ -5,6 +5,8 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Utc;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -77,6 +79,18 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         return Optional.of(others.size() < majority && away.size() < members.size() ? away(away) : waiting(away));
     }
 
+    /// A member that has started without a quorum answers no client. It only waits, if too few others could vote.
+    boolean explains(Finding finding) {
+        if (!finding.code().equals(Unexplained.DOWN) || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
+            return false;
+        }
+        var voters = seen.voterHosts();
+        var waiting = voters.stream()
+                .filter(host -> seen.unit(host).filter(HostView.UnitFacts::running).isPresent() && Copy.on(host, seen).isPresent() && !lacksData(host))
+                .toList();
+        return 2 * waiting.size() <= voters.size() && waiting.stream().anyMatch(finding::isOn);
+    }
+
     private boolean lacksData(Address host) {
         return found.stream().anyMatch(finding -> finding.isOn(host) && finding.layer() == Layer.DATA)
                 && found.stream()
@@ -86,9 +100,10 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
     private Finding waiting(List<Address> away) {
         var finding = WAITING.inCluster("The cluster has no quorum.").shownBy(copies());
         if (found.stream().anyMatch(Finding::matters)) {
+            var returns = finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
             return isStartBarred()
                     ? rebuilt(finding.meaning(EFFECT + " A start of single members could lose writes."), away)
-                    : finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
+                    : away.isEmpty() || away.size() == seen.voterHosts().size() ? returns : rebuilt(returns, away);
         }
         return finding.meaning(EFFECT
                         + " The members run, and I do not know why they elect no leader. The usual causes are"

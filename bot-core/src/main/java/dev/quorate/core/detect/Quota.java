@@ -54,6 +54,9 @@ final class Quota implements Detector {
     private static final Cure DEFRAGMENT = new Cure.Command("Defragment one member at a time.", BotCommand.DEFRAGMENT);
 
     private static final double NEARLY = 0.8;
+    /// Writes stop at the quota, so a database this far beyond it has not grown there.
+    private static final double LOWERED = 1.5;
+
     private static final long WORTH_FREEING = 100L << 20;
 
     /// With this many revisions for each key, the history takes more room than the data.
@@ -83,7 +86,7 @@ final class Quota implements Detector {
         var history = uncompacted(fullest, pressing);
         // Freed space fills up again unless the cause goes too, and people follow the cures of the first finding.
         var lasting = history.map(Finding::cures).orElseGet(() -> List.of(larger(fullest)));
-        return Stream.concat(size.map(found -> pressing ? found.curedBy(lasting) : found).stream(), history.stream())
+        return Stream.concat(size.map(found -> pressing && fullest.filled() <= LOWERED ? found.curedBy(lasting) : found).stream(), history.stream())
                 .toList();
     }
 
@@ -119,7 +122,19 @@ final class Quota implements Detector {
         return EXCEEDED.inCluster("A database has reached its quota (alarm NOSPACE).")
                 .shownBy(fullest.clue())
                 .meaning("etcd refuses writes. Reads and deletes still work, and no member needs a replacement.")
-                .curedBy(FREE_SPACE);
+                .curedBy(fullest.filled() > LOWERED ? raising(fullest) : List.of(FREE_SPACE));
+    }
+
+    /// The member reads its quota at its start, so settings that are right already need only a restart.
+    private static List<Cure> raising(Database fullest) {
+        var member = fullest.member();
+        var restart = BotCommand.restart(member.host());
+        return member.unit().filter(unit -> unit.quota() > fullest.bytes()).isPresent()
+                ? List.of(new Cure.Command("The settings of " + member.host() + " have a larger quota now. Restart it, so that it reads them.", restart))
+                : List.of(
+                        new Cure.ByHand("The quota of " + member.host() + " was lowered below the size of its database. On " + member.host()
+                                + ", raise " + "quota-backend-bytes to at least " + 2 * fullest.bytes() + ": " + member.setting("quota-backend-bytes") + "."),
+                        new Cure.Command("Then restart the member.", restart));
     }
 
     private static Optional<Finding> near(Database fullest, Cure shrinking) {

@@ -1,36 +1,43 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.OpenRun;
+import dev.quorate.core.cluster.StartRequest;
+import dev.quorate.core.cluster.StartVerdict;
 import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The way out of a run that has stopped or halted. No other plan can run beside it, so that depends on whether hands
 /// can cure what else is wrong.
 ///
-/// - `causes`: the other findings that the run does not explain, with all their cures
-record StandingRun(OpenRun run, List<Finding> causes) {
+/// - `found`: the other findings that the run does not explain, with all their cures
+record StandingRun(OpenRun run, List<Finding> found, ClusterState seen) {
     List<Cure> cures() {
         if (run.state() == OpenRun.State.STUCK) {
             return List.of(abort("The plan cannot go on. End it."));
         }
-        var curable = causes.stream()
-                .filter(cause -> cause.matters() && !cause.cures().isEmpty() && isInTheWay(cause))
-                .toList();
-        return curable.stream()
-                .filter(cause -> cause.cures().getFirst() instanceof Cure.Command)
+        var causes = found.stream().filter(Finding::matters).toList();
+        return causes.stream()
+                .filter(StandingRun::needsPlan)
                 .findFirst()
                 .map(this::beforeAnotherPlan)
-                .or(() -> curable.stream().findFirst().map(this::afterHands))
+                .or(() -> withHostsAway(causes))
+                .or(() -> causes.stream().flatMap(cause -> byHand(cause).stream()).findFirst())
+                .or(this::withOtherSettings)
                 .orElseGet(this::withoutCause);
     }
 
-    private static boolean isInTheWay(Finding cause) {
+    private static boolean needsPlan(Finding cause) {
         return switch (cause.layer()) {
-            case BOT, HOST, PROCESS, DATA -> true;
-            case CLUSTER, LOAD, UNKNOWN -> false;
+            case PROCESS, DATA -> true;
+            case HOST -> !cause.cures().isEmpty() && cause.cures().getFirst() instanceof Cure.Command;
+            case BOT, CLUSTER, LOAD, UNKNOWN -> false;
         };
     }
 
@@ -40,16 +47,38 @@ record StandingRun(OpenRun run, List<Finding> causes) {
                 goOn("If you have put that right yourself, go on instead."));
     }
 
-    private List<Cure> afterHands(Finding cause) {
-        var then = goOn("Then let the plan go on.");
-        return cause.cures().getFirst() instanceof Cure.Choice(var question, var yes, _)
-                ? List.of(new Cure.Choice(question, byHand(yes, then), List.of(abort("End the plan."))))
-                : byHand(cause.cures(), then);
+    private Optional<List<Cure>> withHostsAway(List<Finding> causes) {
+        var away = seen.hosts().stream()
+                .map(HostView::address)
+                .filter(host -> GoneHost.isAway(host, seen))
+                .filter(host -> run.hosts().contains(host) || causes.stream().anyMatch(cause -> cause.isOn(host)))
+                .toList();
+        return away.isEmpty() || causes.stream().anyMatch(cause -> cause.layer() == Layer.BOT && !Findings.isOwnRun(cause))
+                ? Optional.empty()
+                : Optional.of(List.of(new Cure.Choice(
+                        GoneHost.question(away), goingOn(GoneHost.bringingBack(away)), List.of(abort("End the plan.")))));
     }
 
-    private static List<Cure> byHand(List<Cure> cures, Cure then) {
-        return Stream.concat(cures.stream().takeWhile(Cure.ByHand.class::isInstance), Stream.of(then))
-                .toList();
+    private Optional<List<Cure>> byHand(Finding cause) {
+        return Optional.of(Findings.byHand(cause.cures()))
+                .filter(cures -> !cures.isEmpty() && (cause.layer() == Layer.HOST || cause.layer() == Layer.BOT))
+                .map(this::goingOn);
+    }
+
+    /// The gate would refuse the start of a member that the run has stopped.
+    private Optional<List<Cure>> withOtherSettings() {
+        return run.hosts().stream()
+                .sorted()
+                .filter(host -> seen.unit(host).filter(unit -> unit.stopped() && !unit.forcesNewCluster()).isPresent())
+                .flatMap(host -> StartGate.apartFromData(StartRequest.toRejoin(host, seen), seen)
+                                instanceof StartVerdict.Unsafe(_, var why, var instead)
+                        ? Stream.of(goingOn(List.of(new Cure.ByHand(why + " " + instead))))
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    private List<Cure> goingOn(List<Cure> byHand) {
+        return Stream.concat(byHand.stream(), Stream.of(goOn("Then let the plan go on."))).toList();
     }
 
     private List<Cure> withoutCause() {

@@ -35,7 +35,7 @@ public final class StartGate {
                 : apartFromData(start, seen);
     }
 
-    private static StartVerdict apartFromData(StartRequest start, ClusterState seen) {
+    static StartVerdict apartFromData(StartRequest start, ClusterState seen) {
         return ExaminedHost.all(seen)
                 .filter(host -> host.address().equals(start.host()))
                 .findFirst()

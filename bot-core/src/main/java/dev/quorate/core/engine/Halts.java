@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.notice.DriftText;
@@ -23,12 +24,14 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Ends a run's work: hands it to a person with the cause and the orders that can work, or voids a plan that has
-/// changed nothing. Each method returns whether the run continues, which it does only to take itself back.
+/// changed nothing. Each method returns whether the run continues, which it does only to take itself back, or to skip an undo.
 record Halts(RunId run, Ledger ledger, DetailedLook closer) {
     private static final int MOST_FINDINGS = 2;
 
@@ -37,6 +40,10 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
     boolean failed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
+        if (isOnSkippedHost(progress, seen)) {
+            ledger.append(run, new RunEvent.Skipped(progress.mark()));
+            return true;
+        }
         var step = diagnose(progress, seen, !hopeless);
         var quote = LogQuote.heard(ledger.journal().entries(run), progress.mark())
                 .or(() -> LogQuote.seen(seen, suspects(progress, seen)))
@@ -47,6 +54,15 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                         HaltedRunText.of(progress)),
                 !hopeless,
                 step);
+    }
+
+    /// Whoever skips an undo because its host is out of reach is not asked again for each step on that host.
+    private static boolean isOnSkippedHost(Progress progress, ClusterState seen) {
+        IntFunction<Optional<Address>> hostOf = number -> progress.request().plan().step(number).effects().host();
+        var host = hostOf.apply(progress.mark().step());
+        return progress.mark().isBack()
+                && host.filter(at -> seen.facts(at).isEmpty()).isPresent()
+                && progress.left().stream().anyMatch(number -> hostOf.apply(number).equals(host));
     }
 
     boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)
@@ -99,7 +115,7 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 : close(why + " Nothing was changed. Ask again for a new plan.");
     }
 
-    /// Records the causes that a person has to cure before the run can go on, and returns the next step.
+    /// Records the causes that a person has to cure before the run can go on, and returns the next step. That is left out if it is the order that every halt ends with.
     private String diagnose(Progress progress, ClusterState seen, boolean retryCanWork) throws InterruptedException {
         var examined = OpenRuns.halting(closer.with(Set.of(Detail.CAUSES), seen), progress, retryCanWork, ledger);
         var advice = new Advisor(Planner.NONE, examined).advice();
@@ -114,7 +130,9 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
         if (!causes.isEmpty()) {
             ledger.append(run, new RunEvent.Diagnosed(causes));
         }
-        return "\n" + FindingText.inOneText(advice.rows());
+        var isUsual = advice.next().stream().allMatch(Cure.Command.class::isInstance)
+                && (!retryCanWork || advice.commands().stream().limit(1).allMatch(command -> command.startsWith("retry")));
+        return isUsual ? "" : "\n" + FindingText.inOneText(advice.rows());
     }
 
     /// Undoes the steps of a plan whose reason is gone.

@@ -61,7 +61,7 @@ final class OpenRuns {
         }
         var wasRetried = ledger.journal().entries(run.run()).reversed().stream()
                 .map(Entry::event)
-                .takeWhile(event -> !(event instanceof RunEvent.Verified))
+                .takeWhile(event -> !(event instanceof RunEvent.Verified verified) || verified.mark().isBack())
                 .anyMatch(RunEvent.RetryAsked.class::isInstance);
         return wasRetried ? OpenRun.State.HALTED_AGAIN : OpenRun.State.HALTED;
     }

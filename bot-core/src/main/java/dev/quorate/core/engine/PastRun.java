@@ -24,6 +24,7 @@ import java.util.Optional;
 /// - `suffix`: under which a restore sets the old data aside
 /// - `served`: whether it has passed a point of no return; after that a restored cluster has clients
 /// - `revision`: one that the cluster had, or that this run may have given it; 0 if it names none
+/// - `replaces`: whether its plan takes members out and brings their hosts back
 /// - `at`: of its last event
 record PastRun(
         Kind kind,
@@ -34,8 +35,7 @@ record PastRun(
         boolean touched,
         boolean served,
         long revision,
-        List<Address> hosts,
-        Instant at) {
+        List<Address> hosts, boolean replaces, Instant at) {
     enum Kind {
         ORDINARY,
         RECOVERY,
@@ -59,7 +59,8 @@ record PastRun(
                 run.pointsPassed().stream().anyMatch(step -> step <= run.verified()),
                 kind == Kind.RESTORE && !run.touched() ? 0 : revision(plan),
                 plan.focus().stream().map(HostFocus::address).toList(),
-                entries.getLast().at());
+                plan.ask().runbook().startsWith("replace-"),
+entries.getLast().at());
     }
 
     /// `quiet` is on record without a look.
@@ -77,7 +78,7 @@ record PastRun(
     }
 
     List<Address> heldDown() {
-        return kind != Kind.ORDINARY && touched && !isDone() ? hosts : List.of();
+        return (kind != Kind.ORDINARY || replaces) && touched && !isDone() ? hosts : List.of();
     }
 
     private static Kind kind(Plan plan) {

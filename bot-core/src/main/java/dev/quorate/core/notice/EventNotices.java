@@ -82,7 +82,7 @@ public final class EventNotices {
             case RunEvent.Rebooted(_, var host, _) ->
                 List.of(run(now, "running: " + host + " rebooted. It still matches the plan, so the run continues."));
             case RunEvent.NeedsPerson(var why, var choices) ->
-                List.of(run(now, "needs a person: " + why + lastLine(choices)));
+                List.of(run(now, "needs a person: " + why + (why.endsWith("`") ? "" : lastLine(choices))));
             case RunEvent.Heard output -> List.of(hostLines(now, output));
             case RunEvent.Spilled(var last, var slice) -> List.of(new Notice.HostSpill(hostLines(now, last), slice));
             case RunEvent.StopAsked(var person, var account) ->
@@ -102,7 +102,8 @@ public final class EventNotices {
                 List.of(run(
                         now,
                         "running: " + Vote.speaker(person, account) + " said `abort`. I undo what can be undone."));
-            case RunEvent.Parked(var left) ->
+            case RunEvent.Skipped(var mark) -> List.of(run(now, "running: I skip the " + mark + " too, because its host is out of reach."));
+ case RunEvent.Parked(var left) ->
                 List.of(run(now, "paused: I am shutting down, and continue when I am back. " + left));
             case RunEvent.Recovered(var where) -> List.of(run(now, now.state().word() + ": " + where));
             case RunEvent.Closed(_, var summary) ->
@@ -229,7 +230,7 @@ public final class EventNotices {
         return mark.isBack() ? step.undo().words() : step.title();
     }
 
-    /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it.
+    /// Returns the one thing to do, on a line of its own. What `abort` would do stands before it. A halt that ends with a command has a better one.
     private static String lastLine(List<String> choices) {
         return choices.contains("retry")
                 ? "\nWhen the cause is gone, say `retry`."

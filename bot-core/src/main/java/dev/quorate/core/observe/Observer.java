@@ -200,6 +200,9 @@ public final class Observer {
             var views = new ArrayList<>(patience.ask(cluster.inventory().endpoints(), visits));
             views.addAll(patience.ask(UnlistedEndpoints.of(views, cluster.inventory()), visits));
             var hosts = patience.end(visits, views);
+            patience.ask(UnlistedEndpoints.withoutList(views, hosts, focus, cluster.inventory()), visits).stream()
+                    .filter(EndpointView.Answered.class::isInstance)
+                    .forEach(views::add);
             return new ClusterState(cluster.inventory().name(), at, views, hosts, snapshots);
         }
     }

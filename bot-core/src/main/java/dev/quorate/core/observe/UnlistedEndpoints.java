@@ -1,11 +1,14 @@
 package dev.quorate.core.observe;
 
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostFocus;
+import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.port.Inventory;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds members that are on a configured host but are not a configured endpoint, such as one that a plan added. They
 /// are queried too. An address that the configuration does not name is never dialed.
@@ -19,6 +22,19 @@ final class UnlistedEndpoints {
                 .flatMap(member -> member.peerUrls().stream())
                 .map(url -> inventory.endpointAt(url.address()))
                 .flatMap(Optional::stream)
+                .filter(url -> !inventory.endpoints().contains(url))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /// Without a quorum nobody lists the members. Then a host is asked if a plan works on it, or if etcd runs there.
+    static List<Url> withoutList(List<EndpointView> views, List<HostView> hosts, List<HostFocus> focus, Inventory inventory) {
+        return Stream.concat(
+                        focus.stream().map(HostFocus::address),
+                        hosts.stream().filter(host -> host.unit().filter(HostView.UnitFacts::running).isPresent()).map(HostView::address))
+                .filter(_ -> views.stream().allMatch(view -> members(view).isEmpty()))
+                .flatMap(host -> inventory.endpointAt(host).stream())
                 .filter(url -> !inventory.endpoints().contains(url))
                 .distinct()
                 .sorted()

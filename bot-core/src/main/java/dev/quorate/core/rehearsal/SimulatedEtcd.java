@@ -25,6 +25,8 @@ final class SimulatedEtcd {
     private static final Duration LATENESS = Duration.ofSeconds(6);
 
     private final SimulatedWorld world;
+    private static final int CHECKSUM_BYTES = 32;
+
     private final SimulatedDatabases databases;
     private final InjectedFailures mishaps;
     private final Clock clock;
@@ -124,7 +126,7 @@ final class SimulatedEtcd {
         var calls = new SimulatedCalls(world, via, deadline);
         return switch (call) {
             case EtcdCall.Save(var file) -> {
-                var outcome = snapshots.save(file, via.data.revision, via.data.alarms);
+                var outcome = snapshots.save(file, via.data.revision, databases.fileBytes(via.host.address) + CHECKSUM_BYTES, via.data.alarms);
                 if (outcome instanceof Outcome.Done) {
                     world.saved.put(snapshots().getFirst().sha256(), via.data.copy(clock.now()));
                 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// The snapshots that were kept, by file name, the newest last. Guarded by its cluster.
 final class SimulatedSnapshots {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
-    private static final long BYTES = 20_512;
+    
 
     private final Clock clock;
     private final LinkedHashMap<String, Snapshot> kept = new LinkedHashMap<>();
@@ -21,7 +21,7 @@ final class SimulatedSnapshots {
         this.clock = clock;
     }
 
-    Outcome save(String file, long revision, List<Alarm> alarms) {
+    Outcome save(String file, long revision, long bytes, List<Alarm> alarms) {
         if (!NAME.matcher(file).matches()) {
             return new Outcome.Refused("\"" + file + "\" is no name for a snapshot file.");
         }
@@ -29,7 +29,7 @@ final class SimulatedSnapshots {
             return new Outcome.Refused("There is a snapshot " + file + " already, and I overwrite none.");
         }
         var sha256 = Fingerprint.sha256("snapshot of revision " + revision + (alarms.isEmpty() ? "" : alarms));
-        kept.put(file, new Snapshot(clock.now(), "snapshots/" + file, BYTES, sha256, revision, alarms));
+        kept.put(file, new Snapshot(clock.now(), "snapshots/" + file, bytes, sha256, revision, alarms));
         return new Outcome.Done(List.of("saved " + file));
     }
 

@@ -128,7 +128,8 @@ final class Fold {
                 support = account.isEmpty() || isTouched() ? support : support.without(person);
             }
             case RunEvent.Stopped(var left) -> wait(RunState.STOPPED, left, List.of("resume", "abort"));
-            case RunEvent.Parked(var left) -> {
+            case RunEvent.Skipped _ -> leave();
+ case RunEvent.Parked(var left) -> {
                 state = RunState.PAUSED;
                 last = left;
             }

@@ -126,6 +126,9 @@ public sealed interface RunEvent {
         }
     }
 
+    /// The undo of this step has failed and is left out, because a person has skipped one on the same host before.
+    record Skipped(Mark mark) implements RunEvent {}
+
     /// The bot shut down cleanly between two steps.
     record Parked(String left) implements RunEvent {}
 

@@ -152,7 +152,7 @@ public final class RunHistory {
                     RunEvent.Resumed _,
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
-                    RunEvent.Parked _,
+                    RunEvent.Skipped _, RunEvent.Parked _,
                     RunEvent.Recovered _,
                     RunEvent.Closed _ -> "run";
         };
@@ -185,7 +185,7 @@ public final class RunHistory {
                     RunEvent.Resumed _,
                     RunEvent.RetryAsked _,
                     RunEvent.AbortAsked _,
-                    RunEvent.Parked _,
+                    RunEvent.Skipped _, RunEvent.Parked _,
                     RunEvent.Recovered _,
                     RunEvent.Closed _ -> Optional.empty();
         };

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 
 /// Plays a night on the lab's hosts, under the load of its clients.
 final class LabStage implements Stage {
+    /// The clients keep writing, so a quota that only fits the database of now would not last.
+    private static final long USUAL_QUOTA = 2L << 30;
+
     private final long began = System.nanoTime();
     private final Path log;
     private final Cluster cluster;
@@ -162,8 +165,6 @@ final class LabStage implements Stage {
         change(!fault.kind().hitsBot(), () -> {
             if (fault.kind().hitsBot()) {
                 bot.freeDisk();
-            } else if (fault.kind() == Fault.Kind.LOW_QUOTA) {
-                Lab.on(fault.host(), "sudo sh -c 'rm -f /*/systemd/system/*.d/60-lab-quota.conf; systemctl daemon-reload'").requireSuccess();
             } else {
                 Lab.run("heal", String.valueOf(fault.host()), fault.kind().toString());
                 away.remove(fault.host());
@@ -175,6 +176,12 @@ final class LabStage implements Stage {
     public void runOn(int host, String line) {
         note("* on " + host + ": " + line);
         change(true, () -> Lab.on(host, "sudo sh -c '" + line.replace("'", "'\\''") + "'").requireSuccess());
+    }
+
+    /// The drop-in comes after that of the fault.
+    @Override
+    public void setQuota(int host, long bytes) {
+        runOn(host, "printf '[Service]\\nEnvironment=ETCD_QUOTA_BACKEND_BYTES=" + Math.max(bytes, USUAL_QUOTA) + "\\n' >/etc/systemd/system/etcd2.service.d/70-quota.conf");
     }
 
     @Override

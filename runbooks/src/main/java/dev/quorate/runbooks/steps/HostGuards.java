@@ -3,6 +3,7 @@ package dev.quorate.runbooks.steps;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
@@ -186,11 +187,24 @@ public final class HostGuards {
                                 + " and the unit's advertise-client-urls agree, then ask again."));
     }
 
-    /// Checks that an existing log belongs to this member, or was given up by a restore.
+    /// Whether the host has the log of a member that was removed, and nothing that the cluster lacks. A plan may set it aside.
+    boolean isSpent() {
+        return seen.health() instanceof ClusterHealth.Clear health
+                && !unit.running()
+                && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered
+                && host.facts()
+                        .data()
+                        .filter(data -> data.end().isPresent())
+                        .flatMap(HostView.DataDirectory::wal)
+                        .filter(log -> log.cluster().equals(health.id()) && health.member(log.member()).isEmpty())
+                        .isPresent();
+    }
+
+    /// Checks that an existing log belongs to this member, or was given up by a restore or a removal.
     public Optional<Refusal> logOf(MemberId member, ClusterId cluster) {
         var expected = new HostView.WalIdentity(member, cluster);
         return usedLog()
-                .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()))
+                .filter(wal -> !wal.equals(expected) && !seen.holdsOutdatedLog(host.address()) && !isSpent())
                 .map(wal -> refusals.no(
                         holdsLogOf(wal) + ", not of member " + member
                                 + ". It is the wrong host, the wrong disk or an old copy.",

@@ -2,7 +2,6 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
-import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Member;
@@ -81,12 +80,12 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
         return new SimplerRemedies(refusals, now.seen())
                 .onHost(place)
                 .or(() -> new DataGuards(refusals, now).keeps(address))
-                .or(() -> isSpent(place)
+                .or(() -> guards.isSpent()
                         ? Optional.empty()
                         : new SimplerRemedies(refusals, now.seen()).removed(now, place.host()))
                 .or(guards::unit)
                 .or(guards::directory)
-                .or(() -> isSpent(place) ? Optional.empty() : guards.noLog())
+                .or(() -> guards.isSpent() ? Optional.empty() : guards.noLog())
                 .or(() -> guards.spaceFor(now.version()))
                 .or(() -> listens(place))
                 .or(() -> staysProxy(place))
@@ -101,20 +100,7 @@ public record JoiningHost(PlanContext now, Refusals refusals, Address address) {
                         plan));
     }
 
-    /// Whether the host has the log of a member that was removed, and nothing that the cluster lacks. The plan sets it
-    /// aside.
-    private boolean isSpent(EtcdHost place) {
-        return place.unit().stopped()
-                && new Copies(now.seen(), now.health()).standing(address) instanceof Copies.Covered
-                && place.host()
-                        .facts()
-                        .data()
-                        .filter(data -> data.end().isPresent())
-                        .flatMap(HostView.DataDirectory::wal)
-                        .filter(log -> log.cluster().equals(now.health().id())
-                                && now.health().member(log.member()).isEmpty())
-                        .isPresent();
-    }
+    
 
     /// Checks that the permanent settings suit a member: the URLs it listens on and those it advertises.
     private Optional<Refusal> listens(EtcdHost place) {

@@ -15,7 +15,7 @@ sealed interface Instruction {
 
     record BringBack(List<Integer> hosts) implements Instruction {}
 
-    record RaiseQuota(int host) implements Instruction {}
+    record RaiseQuota(int host, long bytes) implements Instruction {}
 
     /// `minor` is as in `3.5`.
     record Install(int host, String minor) implements Instruction {}
@@ -28,9 +28,9 @@ sealed interface Instruction {
             "(?m)(?:`|^  )(?<command>(?:(?:replace|add|promote|remove|move|restart|start) member |restart members"
                     + "|(?:recover|restore) cluster from |defragment cluster|free space|mount disk on |fix (?:owner|peer)"
                     + "|(?:abort|retry|resume) )(?:[^`A-Z\\n]|(?<=\\d)[TZ])*)(?:`|$)"
-                    + "|(?:`|^  )(?<shell>(?:systemctl stop|mv -nT|rm -f /run)[^`\\n]*)"
+                    + "|(?:`|^  )(?<shell>(?:systemctl stop|chown -R|mount /|systemctl start /|systemctl daemon-reload|mv -nT|rm -f /run)[^`\\n]*)"
                     + "|(?:power and the network of|Bring back|Bring) (?<away>10\\.0\\.1\\.\\d+(?: and 10\\.0\\.1\\.\\d+)*)"
-                    + "|(?<quota>raise quota-backend-bytes)"
+                    + "|raise quota-backend-bytes to at least (?<quota>\\d+)"
                     + "|(?<!first )[Ii]nstall (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
 
     /// Returns the work by hand up to the first command, and that command.
@@ -59,7 +59,7 @@ sealed interface Instruction {
         if (found.group("minor") != null) {
             return new Install(host, found.group("minor"));
         }
-        return found.group("quota") != null ? new RaiseQuota(host) : new Shell(host, found.group("shell"));
+        return found.group("quota") != null ? new RaiseQuota(host, Long.parseLong(found.group("quota"))) : new Shell(host, found.group("shell"));
     }
 
     /// The host that follows as "on HOST", or else the last one that was named so.

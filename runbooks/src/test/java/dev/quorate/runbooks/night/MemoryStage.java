@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /// The simulated cluster and a whole bot, in simulated time and on the caller's thread. The seed decides the order of
 /// the bot's threads, so a night repeats exactly.
@@ -74,8 +75,8 @@ final class MemoryStage implements Stage {
             machines.assumeWorst();
         }
         cluster.databases().fill(DATABASE, 0, FREE_PAGES, QUOTA);
-        bot = startBot();
-        repeat(WRITES, this::write);
+        IntStream.rangeClosed(1, shape.spare()).forEach(host -> cluster.leaveFree(host, 4 * QUOTA));
+ bot = startBot(); repeat(WRITES, this::write);
         repeat(COMPACTIONS, machines::compact);
         repeat(TICKS, () -> bot.tick());
     }
@@ -195,9 +196,7 @@ final class MemoryStage implements Stage {
     public void mend(Fault fault) {
         if (fault.kind().hitsBot()) {
             disk.repair();
-        } else if (fault.kind() == Fault.Kind.LOW_QUOTA) {
- machines.setQuota(fault.host(), QUOTA);
-} else {
+        } else {
             machines.reconnect(fault.host());
             if (!machines.hasPower(fault.host())) {
                 cluster.powerOn(fault.host());
@@ -213,13 +212,22 @@ final class MemoryStage implements Stage {
         var action = switch (words[0]) {
             case "mv" -> new Action.SetAside(at, DATA, words[3].substring(words[3].lastIndexOf('.') + 1));
             case "rm" -> new Action.UnmaskAndReload(at, UNIT);
+            case "chown" -> new Action.ChangeOwner(at, DATA, "etcd");
+            case "mount" -> new Action.Mount(at, DATA, false);
             default -> {
-                cluster.kill(host);
-                yield new Action.Reload(at, UNIT);
+                if (words[1].equals("stop")) {
+                    cluster.kill(host);
+                }
+                yield words[1].equals("start") ? new Action.Mount(at, DATA, true) : new Action.Reload(at, UNIT);
             }
         };
         var _ = cluster.act(action, EFFECT);
         awaitEffect();
+    }
+
+    @Override
+    public void setQuota(int host, long bytes) {
+        machines.setQuota(host, bytes);
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.quorate.runbooks.night.Night.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -81,9 +80,8 @@ public final class Operator {
         if (answer.filter(line -> line.kind().equals("run")).isPresent()) {
             events.add("approved: " + night.task().operation());
         }
-        if (runs.open().isEmpty()) {
-            return answer;
-        }
+        runs.catchUp();
+ if (runs.open().isEmpty()) { return answer; }
         room.awaitSilence();
         faults.strike(Moment.HALTED, ALL);
         var order = night.stop()
@@ -129,7 +127,7 @@ public final class Operator {
     /// The next step is the last paragraph.
     private List<Instruction> diagnose() {
         room.say("alice", "diagnose");
-        return room.await(line -> Set.of("health", "refusal", "error").contains(line.kind()) && line.plan().isEmpty(), Runs.ANSWER)
+        return room.await(line -> line.kind().equals("health") && (line.text().startsWith(stage.clusterName()) || line.text().startsWith("I cannot")), Runs.ANSWER)
                 .map(line -> instructionsIn(line.text().substring(line.text().lastIndexOf("\n\n") + 1)))
                 .orElse(List.of());
     }
@@ -152,7 +150,7 @@ public final class Operator {
                 }
             }
             case Instruction.Shell(var host, var line) -> faults.byHand(instruction, () -> stage.runOn(host, line));
-            case Instruction.RaiseQuota(var host) -> faults.byHand(instruction, () -> stage.mend(Fault.Kind.LOW_QUOTA.on(host)));
+            case Instruction.RaiseQuota(var host, var bytes) -> faults.byHand(instruction, () -> stage.setQuota(host, bytes));
             case Instruction.Install(var host, var minor) -> faults.byHand(instruction, () -> stage.install(host, Cluster.release(minor)));
         }
     }

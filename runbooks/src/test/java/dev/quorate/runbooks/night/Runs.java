@@ -9,6 +9,9 @@ import java.util.Set;
 /// Asks for plans, has every card approved, and follows the runs. Faults strike while it watches.
 final class Runs {
     private static final int ALL = 100;
+    /// A defragmentation may take this many times as long as another step.
+    private static final int MOST_WAITS = 12;
+
     static final Duration ANSWER = Duration.ofMinutes(3);
     /// Longer than any step waits.
     private static final Duration STEP = Duration.ofMinutes(11);
@@ -41,7 +44,9 @@ final class Runs {
 
     /// Waits for a run that is still at work, as after the bot has got its disk back.
     void catchUp() {
-        open.filter(_ -> !isHalted).ifPresent(plan -> atRest(follow(plan)));
+        for (var waits = 0; waits < MOST_WAITS && open.isPresent() && !isHalted; waits++) {
+ var _ = atRest(follow(open.get()));
+}
     }
 
     Optional<Line> ask(String words) {
@@ -81,11 +86,16 @@ final class Runs {
         return Optional.empty();
     }
 
-    /// Gives an order to the open run, as one of its approvers. Returns the refusal, or the run's next rest.
+    /// Gives an order to the open run, and finds a second person if the bot asks for one. Returns the refusal, or the run's next rest.
     Optional<Line> order(String words) {
         var plan = open.orElseThrow();
-        room.say("bob", words);
-        var answer = room.await(line -> Set.of("run", "refusal", "error").contains(line.kind()), ANSWER);
+        var answer = Optional.<Line>empty();
+        for (var person : List.of("bob", "carol", "alice")) {
+            if (answer.filter(line -> !line.text().contains("To agree, say")).isEmpty()) {
+                room.say(person, words);
+                answer = room.await(line -> Set.of("run", "refusal", "error").contains(line.kind()), ANSWER);
+            }
+        }
         if (answer.filter(line -> line.kind().equals("run")).isEmpty()) {
             return answer;
         }

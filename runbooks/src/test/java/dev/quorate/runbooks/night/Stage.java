@@ -24,11 +24,14 @@ public interface Stage extends AutoCloseable {
     /// nothing, if it cannot happen now: a host without power cannot be wiped.
     boolean inject(Fault fault);
 
-    /// Ends a fault that needs hands or a low quota, and returns when that has had its effect. It starts no unit, except by a boot.
+    /// Ends a fault that needs hands, and returns when that has had its effect. It starts no unit, except by a boot.
     void mend(Fault fault);
 
     /// Runs a line that the bot has printed, as root.
     void runOn(int host, String line);
+
+    /// Changes the settings for the next start.
+    void setQuota(int host, long bytes);
 
     /// A running etcd does not notice.
     void install(int host, String version);
