@@ -63,32 +63,85 @@ public record Colloquial(Grammar grammar, Known known) {
                 : RunWish.of(typed).isPresent()) {
             return parsed;
         }
-        var text = unaddressed(Passwords.hidden(typed.substring(0, Math.min(LONGEST, typed.length())))
-                .replace('\u00a0', ' '));
+        var text = readable(typed);
         var sentence = Sentence.of(text, known);
         var replies = new Replies(grammar, known, sentence.cluster());
         var wishes = new Wishes(sentence, replies);
+        var errands = new Errands(sentence, replies);
         var begun = grammar.begun(text).filter(command -> !command.isQuestion());
         if (begun.isPresent()) {
-            return wishes.find()
-                    .filter(_ -> !begun.get().decides() && sentence.clauses().size() == 1)
-                    .orElse(parsed);
+            return completed(begun.get(), text, sentence, replies).orElse(parsed);
         }
         var topics = new Topics(sentence, replies);
         return tidied(text, parsed)
+                .or(() -> objection(text, sentence))
                 .or(() -> pasted(text, sentence, replies))
-                .or(() -> objection(sentence, replies))
+                .or(errands::find)
+                .or(() -> hesitation(sentence))
                 .or(wishes::find)
                 .or(topics::particular)
                 .or(() -> consent(sentence, replies))
                 .or(wishes::unknown)
+                .or(() -> new Objections(sentence).isPossible() ? doubt(topics) : Optional.empty())
                 .or(topics::general)
                 .or(() -> Optional.of(replies.advice("I am here.", Grammar.FIRST_STEPS, "diagnose", "help"))
                         .filter(_ -> topics.isSmallTalk()))
-                .or(() -> Optional.of(replies.diagnosis(Optional.empty()))
-                        .filter(_ -> URGENT.matcher(text).find()
-                                && grammar.corrected(text).isEmpty()))
+                .or(() -> guess(text, topics))
                 .orElse(parsed);
+    }
+
+    private static String readable(String typed) {
+        return unaddressed(Passwords.hidden(typed.substring(0, Math.min(LONGEST, typed.length())))
+                .replace('\u00a0', ' '));
+    }
+
+    /// Reads words that begin like a plan, a vote or an order, and go on in another way.
+    private Optional<ParsedCommand> completed(Command begun, String text, Sentence sentence, Replies replies) {
+        var errands = new Errands(sentence, replies);
+        if (begun.meaning() instanceof Command.Orders(var order)
+                && (order == ParsedCommand.Order.STOP || order == ParsedCommand.Order.ABORT)) {
+            return objection(text, sentence).or(errands::quiet).or(() -> hesitation(sentence));
+        }
+        return begun.decides()
+                ? Optional.empty()
+                : errands.dryRun()
+                        .filter(_ -> !(begun.meaning() instanceof Command.Previews)
+                                || new Wishes(sentence, replies).mentioned().isPresent())
+                        .or(() -> new Wishes(sentence, replies)
+                                .find()
+                                .filter(_ -> sentence.clauses().size() == 1));
+    }
+
+    /// Admits that the words were not understood.
+    private Optional<ParsedCommand> guess(String text, Topics topics) {
+        var mayMatter = topics.mayBeAboutCluster()
+                || (URGENT.matcher(text).find() && grammar.corrected(text).isEmpty());
+        return doubt(topics)
+                .or(() -> Optional.of(topics.replies()
+                        .diagnosisAfter(
+                                Grammar.NOT_UNDERSTOOD, topics.sentence().member())))
+                .filter(_ -> mayMatter);
+    }
+
+    /// While a plan is open, unknown words may object to it, and a diagnosis would answer with the very cure that they
+    /// object to.
+    private Optional<ParsedCommand> doubt(Topics topics) {
+        return !topics.mayBeCry() && known.hasOpenRun().getAsBoolean()
+                ? Optional.of(new ParsedCommand.Objection(topics.sentence().hostNames(), false))
+                : Optional.empty();
+    }
+
+    /// Returns the objection in words that nobody addressed to the bot, unless they are a command.
+    public Optional<ParsedCommand.Objection> overheard(ParsedCommand parsed, String typed) {
+        var text = readable(typed);
+        if (isMeant(parsed) || grammar.begun(text).filter(Colloquial::isVote).isPresent()) {
+            return Optional.empty();
+        }
+        return objection(text, Sentence.of(text, known)).map(ParsedCommand.Objection.class::cast);
+    }
+
+    private static boolean isVote(Command command) {
+        return command.decides() && !(command.meaning() instanceof Command.Orders);
     }
 
     /// Whether words that nobody addressed to the bot are for it. `logs look fine` only begins like a question. A
@@ -109,7 +162,7 @@ public record Colloquial(Grammar grammar, Known known) {
     /// `diagnose please`, `logs on node2` and `help etcd is down` fit the grammar only by accident.
     private boolean isMeant(ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.NotUnderstood _ -> false;
+            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> false;
             case ParsedCommand.Inquiry(_, var cluster, var member) ->
                 isCluster(cluster)
                         && member.map(Target::word).map(Colloquial::lower).stream()
@@ -162,16 +215,18 @@ public record Colloquial(Grammar grammar, Known known) {
                 : advice.map(reply -> Passwords.wereIn(text) ? withWarning(reply) : reply);
     }
 
-    /// Any other answer to `please do not go on with this` would look as if the run had stopped.
-    private Optional<ParsedCommand> objection(Sentence sentence, Replies replies) {
-        return sentence.has("stop|halt|pause|cancel|abort|wait|undo|not"
-                                + " (?:do|continue|proceed|go|take|replace|remove|restart)")
-                        && !sentence.has("why|what")
-                        && known.hasOpenRun().getAsBoolean()
-                ? Optional.of(replies.advice(
-                        "These words stop no run and deny no plan.",
-                        "To stop a run before its next step, say `stop`. To see the open plans, say `status`.",
-                        "status"))
+    /// Any other answer to `please do not go on with this` would look as if the run had stopped. A pasted log may
+    /// have such words too, and a pasted password needs its warning.
+    private static Optional<ParsedCommand> objection(String text, Sentence sentence) {
+        var isPaste = Passwords.wereIn(text) || (PastedTrouble.isIn(text) && PastedTrouble.isBulk(text));
+        return !isPaste && new Objections(sentence).isFirm()
+                ? Optional.of(new ParsedCommand.Objection(sentence.hostNames(), true))
+                : Optional.empty();
+    }
+
+    private Optional<ParsedCommand> hesitation(Sentence sentence) {
+        return new Objections(sentence).isHesitant() && known.hasOpenRun().getAsBoolean()
+                ? Optional.of(new ParsedCommand.Objection(sentence.hostNames(), true))
                 : Optional.empty();
     }
 

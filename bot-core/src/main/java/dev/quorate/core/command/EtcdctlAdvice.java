@@ -1,6 +1,8 @@
 package dev.quorate.core.command;
 
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.BotCommand.Verb;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,19 +22,18 @@ record EtcdctlAdvice(Replies replies) {
         return switch (line.word(0)) {
             case "member" -> Optional.of(member(line));
             case "endpoint", "cluster-health" -> Optional.of(replies.answer("health"));
-            case "alarm" ->
-                Optional.of(line.word(1).equals("disarm") ? replies.compaction() : replies.answer("health"));
+            case "alarm" -> Optional.of(line.word(1).equals("disarm") ? replies.compaction() : replies.alarms());
             case "version" -> Optional.of(replies.answer("version"));
             case "snapshot" ->
                 Optional.of(
                         switch (line.word(1)) {
-                            case "save" -> replies.offer("save snapshot");
+                            case "save" -> replies.offer(BotCommand.SAVE_SNAPSHOT);
                             case "restore" -> replies.restore();
                             default -> replies.answer("snapshots");
                         });
-            case "backup" -> Optional.of(replies.offer("save snapshot"));
-            case "defrag" -> Optional.of(replies.offer("defragment cluster"));
-            case "move-leader" -> Optional.of(onMember("move leader to", line.word(1)));
+            case "backup" -> Optional.of(replies.offer(BotCommand.SAVE_SNAPSHOT));
+            case "defrag" -> Optional.of(replies.offer(BotCommand.DEFRAGMENT));
+            case "move-leader" -> Optional.of(onMember(Verb.MOVE_LEADER, line.word(1)));
             case "compact", "compaction" -> Optional.of(replies.compaction());
             case "get",
                     "put",
@@ -61,28 +62,28 @@ record EtcdctlAdvice(Replies replies) {
 
     private ParsedCommand member(EtcdctlLine line) {
         return switch (line.word(1)) {
-            case "remove", "rm", "delete" -> onMember("remove member", line.word(2));
-            case "promote" -> onMember("promote member", line.word(2));
-            case "update" -> onMember("fix peer url of", line.word(2));
+            case "remove", "rm", "delete" -> onMember(Verb.REMOVE_MEMBER, line.word(2));
+            case "promote" -> onMember(Verb.PROMOTE_MEMBER, line.word(2));
+            case "update" -> onMember(Verb.FIX_PEER_URL, line.word(2));
             case "add" ->
                 line.peerHost()
                         .filter(host -> Address.isValid(host)
                                 && Address.isValid(
                                         line.words().size() > 2 ? line.words().get(2) : ""))
-                        .map(host -> replies.offer("add member " + line.words().get(2) + " at " + host))
+                        .map(host -> replies.offer(BotCommand.add(line.words().get(2), new Address(host))))
                         .orElseGet(replies::newMember);
             default -> replies.answer("members");
         };
     }
 
     /// Names the member by its host where its id is known, since people check an address more easily.
-    private ParsedCommand onMember(String head, String id) {
+    private ParsedCommand onMember(Verb verb, String id) {
         return Sentence.mention(id, replies.known())
                 .map(host -> host.known().size() == 1
                         ? replies.in(host.known().getFirst().cluster())
-                                .offer(head + " " + host.known().getFirst().word())
-                        : replies.offer(head + " " + host.word()))
-                .orElseGet(() -> replies.nameMember(head));
+                                .offer(Replies.on(verb, host.known().getFirst().word()))
+                        : replies.offer(Replies.on(verb, host.word())))
+                .orElseGet(() -> replies.nameMember(verb));
     }
 
     private ParsedCommand none(String why) {

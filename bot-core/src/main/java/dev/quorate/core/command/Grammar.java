@@ -9,6 +9,7 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.question.Questions;
+import dev.quorate.core.question.RecoverySource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,12 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The one grammar of every chat: built-in commands, questions and runbooks. Help, completion and suggestions are read
 /// from the same list, so what help shows is what is understood.
 public final class Grammar {
     static final String FIRST_STEPS = "Say `diagnose` if something is wrong, or `help` for all commands.";
-    private static final String NOT_UNDERSTOOD = "I did not understand that.";
+    public static final String NOT_UNDERSTOOD = "I did not understand that.";
     private static final String ALL_COMMANDS = "Say `help` for all commands.";
 
     private final List<Command> commands = new ArrayList<>();
@@ -43,6 +45,10 @@ public final class Grammar {
             return no("Your message is longer than " + Words.LONGEST + " characters.", "Give a shorter reason.")
                     .asCommand(named.isPresent());
         }
+        var sourceless = withoutSource(words);
+        if (sourceless.isPresent()) {
+            return sourceless.get();
+        }
         if (named.isEmpty()) {
             return nearMiss(words);
         }
@@ -51,6 +57,14 @@ public final class Grammar {
                 : no(
                         "Only letters, digits and . _ : - are allowed in a command. No word may start with `-`.",
                         "Say `" + named.get().phrase().usage() + "`. Other text can follow after `because`.");
+    }
+
+    /// Only a look can tell what `recover cluster` or `restore cluster` should start from.
+    private static Optional<ParsedCommand> withoutSource(Words words) {
+        return Stream.of(RecoverySource.Kind.values())
+                .filter(kind -> words.fitsCharset() && words.text().matches("(preview )?" + kind.words() + "( from)?"))
+                .findFirst()
+                .map(kind -> new ParsedCommand.Inquiry(new RecoverySource(kind), cluster(words), Optional.empty()));
     }
 
     /// Returns the command that the line begins with.

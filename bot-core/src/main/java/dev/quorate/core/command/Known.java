@@ -42,6 +42,11 @@ public record Known(List<ClusterName> clusters, List<Host> hosts, BooleanSupplie
                 .findFirst();
     }
 
+    /// Whether the word is a cluster's name or its first part, as `prod` is of `prod-eu`.
+    boolean isCalled(String word) {
+        return clusters.stream().anyMatch(name -> (name.value().toLowerCase(Locale.ROOT) + "-").startsWith(word + "-"));
+    }
+
     /// `word` is in lower case. Two clusters may have members of the same name.
     List<Host> hosts(String word) {
         return hosts.stream().filter(host -> host.names().contains(word)).toList();

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// What a person's words mean.
 public sealed interface ParsedCommand {
@@ -67,6 +68,16 @@ public sealed interface ParsedCommand {
         RESUME,
         RETRY,
         ABORT
+    }
+
+    /// Informal words against a change. They are no vote and no order; the answer names the command that would be one.
+    ///
+    /// - `hosts`: all names of the hosts that they mention, in lower case; empty if any host may be meant
+    /// - `understood`: false for unknown words while a plan is open, which may be an objection too
+    record Objection(Set<String> hosts, boolean understood) implements ParsedCommand {
+        public Objection {
+            hosts = Set.copyOf(hosts);
+        }
     }
 
     /// The text is no command, and nothing is done.

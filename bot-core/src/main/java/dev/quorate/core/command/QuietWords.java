@@ -31,6 +31,14 @@ final class QuietWords {
                 .asCommand(false);
     }
 
+    /// Returns the first time in a text in lower case, as `quiet` takes it.
+    static Optional<String> timeIn(String text) {
+        return PART.matcher(text)
+                .results()
+                .findFirst()
+                .map(part -> part.group(1) + part.group(2).charAt(0));
+    }
+
     private static Duration length(String time) {
         return PART.matcher(time)
                 .results()

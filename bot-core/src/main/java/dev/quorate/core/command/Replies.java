@@ -1,7 +1,14 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.BotCommand.Verb;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.question.RecoverySource;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The ways to respond to informal words. A question is answered at once. A plan is only offered, because the words
@@ -23,6 +30,28 @@ record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
         return answer(diagnose(member));
     }
 
+    /// Answers the question below a first line.
+    ParsedCommand answerAfter(Function<ClusterState, String> firstLine, String question) {
+        return switch (answer(question)) {
+            case ParsedCommand.Inquiry(var asked, var named, var member) ->
+                new ParsedCommand.Inquiry(new Prefaced(asked, firstLine), named, member);
+            case ParsedCommand other -> other;
+        };
+    }
+
+    /// Where the cluster is not clear, the line would be lost in the question which one is meant.
+    ParsedCommand diagnosisAfter(String firstLine, Optional<String> member) {
+        return cluster.isEmpty() && known.clusters().size() > 1
+                ? ParsedCommand.NotUnderstood.of(
+                                firstLine, "Say `diagnose on CLUSTER` to see how a cluster is.", List.of())
+                        .asCommand(false)
+                : answerAfter(_ -> firstLine + " Here is how the cluster is.", diagnose(member));
+    }
+
+    ParsedCommand offer(BotCommand command) {
+        return offer(command.typed());
+    }
+
     /// Offers the whole command, and says what it does.
     ParsedCommand offer(String command) {
         return grammar.parse(here(command)) instanceof ParsedCommand.Wanted
@@ -35,11 +64,13 @@ record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
     }
 
     /// Asks for the missing member, with a button for each.
-    ParsedCommand pickMember(String head) {
-        var commands =
-                members().map(member -> head + " " + member).limit(MOST_BUTTONS).toList();
+    ParsedCommand pickMember(Verb verb) {
+        var commands = members()
+                .map(member -> on(verb, member).typed())
+                .limit(MOST_BUTTONS)
+                .toList();
         return commands.isEmpty()
-                ? nameMember(head)
+                ? nameMember(verb)
                 : advice(
                         "Which member? Name one of "
                                 + String.join(", ", members().toList()) + ".",
@@ -48,9 +79,9 @@ record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
     }
 
     /// Asks for the missing member of a plan that no slip of a finger should pick.
-    ParsedCommand nameMember(String head) {
+    ParsedCommand nameMember(Verb verb) {
         return advice(
-                "Which member? `" + head + "` needs its address or name.",
+                "Which member? " + on(verb, "") + " needs its address or name.",
                 "Say `" + here("diagnose") + "` to see which one needs it.",
                 "diagnose");
     }
@@ -73,20 +104,26 @@ record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
     }
 
     ParsedCommand recovery() {
-        return advice(
-                "A recovery is for a cluster that has lost its quorum, and it can lose writes. It starts from the host"
-                        + " with the newest data.",
-                "Say `" + here("diagnose") + "`. If a recovery is needed, it gives the whole command.",
-                "diagnose");
+        return answer(RecoverySource.Kind.RECOVER.words());
     }
 
     ParsedCommand restore() {
-        return advice(
-                "A restore loses every write since its snapshot. `" + here("diagnose")
-                        + "` tells you if a milder cure fits.",
-                "Say `" + here("snapshots") + "` to choose one for `restore cluster from`.",
-                "diagnose",
-                "snapshots");
+        return answer(RecoverySource.Kind.RESTORE.words());
+    }
+
+    ParsedCommand alarms() {
+        return answerAfter(Replies::alarms, BotCommand.HEALTH.typed());
+    }
+
+    private static String alarms(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return "I cannot tell now which alarms are active.";
+        }
+        var kinds = clear.alarms().stream()
+                .map(alarm -> alarm.kind().name())
+                .distinct()
+                .toList();
+        return kinds.isEmpty() ? "No alarm is active." : "Active alarms: " + String.join(", ", kinds) + ".";
     }
 
     ParsedCommand compaction() {
@@ -109,11 +146,16 @@ record Replies(Grammar grammar, Known known, Optional<ClusterName> cluster) {
     }
 
     private static String diagnose(Optional<String> member) {
-        return "diagnose" + member.map(" "::concat).orElse("");
+        return on(Verb.DIAGNOSE, member.orElse("")).typed();
+    }
+
+    /// `member` is the word that the person has used, which need not be an address.
+    static BotCommand on(Verb verb, String member) {
+        return new BotCommand(verb, member, "");
     }
 
     /// Names the cluster where the room has several.
-    private String here(String command) {
+    String here(String command) {
         return command
                 + cluster.filter(_ -> known.clusters().size() > 1)
                         .map(name -> " on " + name)

@@ -7,17 +7,33 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Free text, reduced to what rules can match: clauses of terms, and the hosts and the cluster that it names.
 /// `Pls repalce the node 10.0.1.2, its disk is dead` becomes `replace member @0` and `disk is trouble`.
 ///
+/// - `typed`: the clauses in the words that were typed, without politeness and with `@` for a host
 /// - `hosts`: in the order of their first mention; `@0` is the first
-record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName> cluster) {
+record Sentence(List<String> clauses, List<String> typed, List<Mention> hosts, Optional<ClusterName> cluster) {
+    /// The start of a typed clause, up to where the verb of an order or a request stands.
+    static final String ORDER =
+            "^(?:(?:ok|okay|no|wait|stop|and|then|go|lets|(?:can|could|would|will) (?:you|we)|i said) ){0,4}";
+
     private static final int MOST_HOSTS = 50;
-    private static final Pattern CLAUSE_END = Pattern.compile(
-            "[,;!?\\n()]|\\.(?=\\s|$)|\\s[-\u2013\u2014]+\\s|\\s(?:because|since|so|and|but|its|it is)\\s");
+    private static final String PUNCTUATION = "[,;!?\\n()\u2026]|\\.(?=\\s|$)|\\s[-\u2013\u2014]+\\s";
+    private static final Pattern CLAUSE_END =
+            Pattern.compile(PUNCTUATION + "|\\s(?:because|so|and|but|its|it is)\\s|\\s(?=since\\s)");
+    private static final Pattern TYPED_END = Pattern.compile(PUNCTUATION + "|:\\s|\\.\\.|\\s(?:because|so|but)\\s");
+    private static final Pattern POLITE =
+            Pattern.compile("please|pls|plz|kindly|quorate|bot|hey|hi|guys|oh|just|really|ever|now|yet");
+
+    /// When something happened is not what a question is about: `is etcd ok after the backup`.
+    private static final Pattern CIRCUMSTANCE =
+            Pattern.compile("(?<!\\S)(?:after|since|before|during|while|despite)(?: (?!what|who|how|when)\\S++){0,20}");
+
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}](?:[\\p{L}\\p{N}._:-]*[\\p{L}\\p{N}])?");
     private static final Pattern NUMBERED =
             Pattern.compile("\\b(?:node|member|etcd|host|server|master) (?:number |no |#)?(\\d{1,2})\\b(?![.:]\\d)");
@@ -32,6 +48,19 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
                     "\\b(back) (up)\\b|\\bback-up\\b=backup",
                     "\\b(take|kick|throw) out\\b|\\bget rid of\\b=remove",
                     "\\b(shut ?down|power (off|cycle))\\b=reboot",
+                    "\\bswap out\\b|\\b(wipe|remove) and (re-?add|re-?join)\\b=replace",
+                    "\\b((spin|set|bring) up |get |build )?a replacement (for|of)\\b=replace",
+                    "\\b(needs|has|must)( to)?( be)? (replaced|replacing|rebuilt|rebuilding|a replacement)\\b=need"
+                            + " replace",
+                    "\\b(for|with|by) a (new|fresh|clean) (one|member|node)(?! ?\\w)|\\bfrom scratch\\b=please",
+                    "\\bbring back\\b|\\bbring(?=( \\S++){1,3} back\\b)=recover",
+                    "\\broll ?(\\S++ ){0,2}back to\\b=restore to",
+                    "\\b(deleted|removed|dropped|erased|purged|nuked|overwrote)(?=( \\S++){0,4} "
+                            + "(keys?|data|everything|namespaces?|secrets|prefix)\\b)=trouble",
+                    "\\b(keys?|data|everything|namespaces?|secrets) (was|were|got|ha(s|ve) been) "
+                            + "(deleted|removed|dropped|erased|purged|overwritten)\\b=db trouble",
+                    "\\btake a look\\b=check",
+                    "\\bsign(s|ed)?[ -]?off\\b|\\bgreen[ -]?light\\b=approve",
                     "\\bhand over\\b=transfer",
                     "\\bhow full\\b=size",
                     "\\bon[ -]call\\b=oncall",
@@ -39,10 +68,10 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
                     "\\bgoing on\\b=happening",
                     "\\bread[ -]only\\b|\\b(no|out of) (space|memory)\\b|\\btoo (big|large|high)\\b=trouble",
                     "\\bout of (the )?(cluster|etcd)\\b=from etcd",
-                    "\\bforce[ -]new[ -]cluster\\b=recover",
+                    "\\bforce[ -](a )?new[ -]cluster\\b=recover",
                     "\\bgood (morning|afternoon|evening|night)\\b=hello",
                     "\\bgo ahead and\\b|\\bfor good\\b|\\bfor me\\b=please")
-            .map(rule -> rule.split("=", 2))
+            .map(rule -> rule.split("=(?!.*=)", 2))
             .map(rule -> Map.entry(Pattern.compile(rule[0]), rule[1]))
             .toList();
 
@@ -59,22 +88,36 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
     static Sentence of(String text, Known all) {
         var plain = text.toLowerCase(Locale.ROOT)
                 .replaceAll("(?<=\\d)['\u2019]s\\b", "")
-                .replaceAll("(?<=\\p{L})['\u2019`\u00b4](?=\\p{L})", "");
+                .replaceAll("(?<=\\p{L})['\u2018\u2019\u02bc`\u00b4](?=\\p{L})", "");
         var named = words(plain)
                 .flatMap(word -> all.cluster(word).stream())
                 .distinct()
                 .toList();
         var cluster = named.stream().findFirst().filter(_ -> named.size() == 1);
         var known = cluster.map(all::within).orElse(all);
+        plain = NUMBERED.matcher(plain)
+                .replaceAll(found -> numbered(found.group(1), known).orElse("$0"));
+        var typed = TYPED_END
+                .splitAsStream(plain)
+                .map(clause -> asTyped(clause, known))
+                .filter(clause -> !clause.isEmpty())
+                .toList();
         for (var expression : EXPRESSIONS) {
             plain = expression.getKey().matcher(plain).replaceAll(expression.getValue());
         }
-        plain = NUMBERED.matcher(plain)
-                .replaceAll(found -> numbered(found.group(1), known).orElse("$0"));
         var hosts = new ArrayList<Mention>();
         var clauses = new ArrayList<String>();
         CLAUSE_END.splitAsStream(plain).forEachOrdered(clause -> add(terms(clause, known, hosts), clauses));
-        return new Sentence(clauses, hosts, cluster.or(() -> clusterOf(hosts)));
+        return new Sentence(clauses, typed, hosts, cluster.or(() -> clusterOf(hosts)));
+    }
+
+    private static String asTyped(String clause, Known known) {
+        return words(clause)
+                .filter(word -> !POLITE.matcher(word).matches())
+                .map(word -> known.cluster(word).isPresent() && !Vocabulary.has(word)
+                        ? "cluster"
+                        : mention(word, known).map(_ -> "@").orElse(word.replaceAll("[_-]+", " ")))
+                .collect(Collectors.joining(" "));
     }
 
     /// A host alone belongs to the clause before it: `node1 and node2`, `node2 (10.0.1.2)`.
@@ -104,7 +147,7 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
     private static String terms(String clause, Known known, List<Mention> hosts) {
         var terms = new ArrayList<String>();
         words(clause).forEachOrdered(word -> {
-            if (known.cluster(word).isPresent() && !Vocabulary.has(word)) {
+            if (known.isCalled(word) && !Vocabulary.has(word)) {
                 terms.add("etcd");
             } else {
                 mention(word, known)
@@ -165,9 +208,42 @@ record Sentence(List<String> clauses, List<Mention> hosts, Optional<ClusterName>
 
     /// Whether one of these regular expressions matches whole terms somewhere in the text.
     boolean has(String... terms) {
-        return Pattern.compile("(?<!\\S)(?:" + String.join("|", terms) + ")(?!\\S)")
-                .matcher(text())
-                .find();
+        return whole(String.join("|", terms)).matcher(text()).find();
+    }
+
+    /// Whether the pattern is found in a clause as it was typed.
+    boolean says(Pattern words) {
+        return typed.stream().anyMatch(clause -> words.matcher(clause).find());
+    }
+
+    /// Compiles a regular expression that matches only whole words.
+    static Pattern whole(String words) {
+        return Pattern.compile("(?<!\\S)(?:" + words + ")(?!\\S)");
+    }
+
+    /// Returns each clause as a sentence of its own.
+    Stream<Sentence> each() {
+        return clauses.stream().map(clause -> new Sentence(List.of(clause), typed, hosts, cluster));
+    }
+
+    /// Returns the sentence without what it only mentions as a circumstance.
+    Sentence main() {
+        var rest = clauses.stream()
+                .map(clause -> CIRCUMSTANCE.matcher(clause).replaceAll("").strip())
+                .filter(clause -> !clause.isEmpty());
+        return new Sentence(rest.toList(), typed, hosts, cluster);
+    }
+
+    /// Returns all names of the mentioned hosts. Returns none if a name is unknown, since it may stand for any host.
+    Set<String> hostNames() {
+        if (hosts.stream()
+                .anyMatch(host -> host.known().isEmpty() && !host.word().matches("[\\d.]+"))) {
+            return Set.of();
+        }
+        return hosts.stream()
+                .flatMap(host -> Stream.concat(
+                        Stream.of(host.word()), host.known().stream().flatMap(one -> one.names().stream())))
+                .collect(Collectors.toSet());
     }
 
     /// Returns the one configured host that is named; empty if there is none, or if there are several.

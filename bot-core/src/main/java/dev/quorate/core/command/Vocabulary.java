@@ -3,6 +3,7 @@ package dev.quorate.core.command;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The words that people use, each with the term that it stands for. The rules of [Wishes] and [Topics] know only
@@ -37,7 +38,7 @@ final class Vocabulary {
         all: every everything everyone whole
         last: latest recent recently newest previous past yesterday today ago earlier
         show: list give get see view display print tell send fetch read look
-        replace: swap rebuild recreate reinstall reprovision
+        replace: swap rebuild recreate reinstall reprovision reimage reseed reinitialize reinit
         remove: delete drop kick evict decommission retire
         add: join
         promote:
@@ -46,7 +47,7 @@ final class Vocabulary {
         restart: bounce
         start:
         reboot: shutdown poweroff powercycle kill
-        recover: recovery
+        recover: recovery revive resurrect
         restore: restoring
         take: make create save run trigger perform
         defrag: defragment defragmentation shrink
@@ -96,6 +97,7 @@ final class Vocabulary {
         trouble: unhealthy unreachable unavailable unstable degraded notready refused denied readonly flapping
         trouble: restarting restarts oom oomkilled killed stopped split election elections inconsistent mismatch
         trouble: screwed borked unresponsive mistake accident accidentally wrong bad weird strange sick red fire problem problems issue issues outage incident disaster
+        trouble: fell fallen falling sluggish forever ages hosed toast fried wedged flaky funny odd unhappy worry worried vanished disappeared
         trouble: emergency urgent critical alert alerts firing paged pager wtf omg damn shit fuck fucked ugh
         """;
 
@@ -109,9 +111,21 @@ final class Vocabulary {
             "remote", "stack", "smart", "mode", "more", "movie", "stop", "step", "late", "lots", "long", "love", "hold",
             "hell", "head", "deal", "fill", "fall", "file", "find", "five", "fair", "hour", "home", "hope", "most",
             "much", "many", "next", "note", "same", "sure", "talk", "time", "them", "they", "week", "well", "word",
-            "where", "while", "load", "contact", "header", "reader", "stage", "star");
+            "feel", "felt", "where", "while", "load", "contact", "header", "reader", "stage", "star");
+
+    /// Words that stand for no term, and yet bring no new subject into a sentence.
+    private static final Set<String> NEUTRAL =
+            Set.of(("about after anything as back before brain come during even go going high if info know left long"
+                + " low many matter minutes more much next night off only or out over since something sure than them"
+                + " they three time too two where while yet")
+                    .split(" ", -1));
 
     private Vocabulary() {}
+
+    /// Whether a term of a [Sentence] is one that the bot can place: of the table, neutral, a number or a host.
+    static boolean isFamiliar(String term) {
+        return has(term) || NEUTRAL.contains(term) || term.matches("@?\\d+");
+    }
 
     /// Whether the word, in lower case, is in the table as it stands.
     static boolean has(String word) {

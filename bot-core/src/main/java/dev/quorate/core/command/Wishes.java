@@ -1,9 +1,13 @@
 package dev.quorate.core.command;
 
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.BotCommand.Verb;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Finds the plan that somebody describes in their own words. A rule must match a whole clause: one word that it does
 /// not know, as in `replace the certificate on node2`, and no plan is offered.
@@ -18,35 +22,50 @@ record Wishes(Sentence sentence, Replies replies) {
 
     private static final String SOME_MEMBER = "(?: (?:etcd|trouble))* members?";
 
-    /// In a command, `$1` and `$2` stand for the hosts of the rule.
     private static final List<Rule> PLANS = List.of(
-            new Rule("replace " + HOST + " with " + HOST, "replace member $1 with $2"),
-            new Rule("replace " + HOST, "replace member $1"),
-            new Rule("replace (?:members )?" + HOST + " @(\\d+)", "replace members $1,$2"),
-            new Rule("remove " + HOST, "remove member $1"),
-            new Rule("promote " + HOST, "promote member $1"),
-            new Rule("(?:re)?start " + HOST, "restart member $1"),
+            new Rule("replace " + HOST + " with " + HOST, Verb.REPLACE_MEMBER),
+            new Rule("replace " + HOST, Verb.REPLACE_MEMBER),
+            new Rule(HOST + " need replace", Verb.REPLACE_MEMBER),
+            new Rule(
+                    "replace (?:members )?" + HOST + " @(\\d+)",
+                    hosts -> Replies.on(Verb.REPLACE_MEMBER, String.join(",", hosts))
+                            .typed()),
+            new Rule("remove " + HOST, Verb.REMOVE_MEMBER),
+            new Rule("promote " + HOST, Verb.PROMOTE_MEMBER),
+            new Rule("(?:re)?start " + HOST, Verb.RESTART_MEMBER),
             new Rule(
                     "(?:take |start )?rolling restart(?: (?:on|all|etcd|members?))*|restart (?:etcd on )?all (?:etcd"
                             + " )?members?",
-                    "restart members"),
-            new Rule("add " + HOST + " (?:(?:on|with|ip|address) )*@(\\d+)", "add member $1 at $2"),
-            new Rule("(?:move|transfer|show) (?:etcd )?leader (?:on @\\d+ )?to " + HOST, "move leader to $1"),
-            new Rule("(?:take|transfer) " + HOST + " (?:to |as )?leader", "move leader to $1"),
-            new Rule("move " + HOST + " to " + HOST, "move member $1 to $2"),
-            new Rule("mount (?:db )?disk " + HOST, "mount disk on $1"),
-            new Rule("(?:fix owner|chown)(?: on)?(?: db)?(?: dir| directory)? " + HOST, "fix owner on $1"),
-            new Rule("(?:fix|upgrade|transfer) member url " + HOST, "fix peer url of $1"),
-            new Rule("recover (?:etcd )?(?:on|with) " + HOST, "recover cluster from $1"),
+                    Verb.RESTART_MEMBERS),
+            new Rule("add " + HOST + " (?:(?:on|with|ip|address) )*@(\\d+)", Verb.ADD_MEMBER),
+            new Rule("(?:move|transfer|show) (?:etcd )?leader (?:on @\\d+ )?to " + HOST, Verb.MOVE_LEADER),
+            new Rule("(?:take|transfer) " + HOST + " (?:to |as )?leader", Verb.MOVE_LEADER),
+            new Rule("move " + HOST + " to " + HOST, Verb.MOVE_MEMBER),
+            new Rule("mount (?:db )?disk " + HOST, Verb.MOUNT_DISK),
+            new Rule("(?:fix owner|chown)(?: on)?(?: db)?(?: dir| directory)? " + HOST, Verb.FIX_OWNER),
+            new Rule("(?:fix|upgrade|transfer) member url " + HOST, Verb.FIX_PEER_URL),
+            new Rule("recover (?:etcd )?(?:on|with) " + HOST, Verb.RECOVER_CLUSTER),
             new Rule(
                     "(?:take |start )?(?:etcd |db )?snapshot(?: take)?(?: on)?(?: etcd| db)?(?: first| before .*)?",
-                    "save snapshot"),
-            new Rule("(?:take |start )?(?:etcd )?defrag " + HOST, "defragment member $1"),
-            new Rule("(?:take |start )?(?:etcd )?defrag(?: (?:on|all|etcd|db|members?|@\\d+))*", "defragment cluster"));
+                    Verb.SAVE_SNAPSHOT),
+            new Rule("(?:take |start )?(?:etcd )?defrag " + HOST, hosts -> "defragment member " + hosts.getFirst()),
+            new Rule(
+                    "(?:take |start )?(?:etcd )?defrag(?: (?:on|all|etcd|db|members?|@\\d+))*",
+                    Verb.DEFRAGMENT_CLUSTER));
 
-    private record Rule(Pattern clause, String command) {
-        Rule(String terms, String command) {
+    /// `command` gets the hosts of the clause's groups.
+    private record Rule(Pattern clause, Function<List<String>, String> command) {
+        Rule(String terms, Function<List<String>, String> command) {
             this(whole(terms), command);
+        }
+
+        /// The first host follows the verb, and the second its other word.
+        Rule(String terms, Verb verb) {
+            this(
+                    terms,
+                    hosts -> new BotCommand(
+                                    verb, hosts.isEmpty() ? "" : hosts.getFirst(), hosts.size() < 2 ? "" : hosts.get(1))
+                            .typed());
         }
     }
 
@@ -60,7 +79,24 @@ record Wishes(Sentence sentence, Replies replies) {
     Optional<ParsedCommand> find() {
         return sentence.has("should|^do i need|not (need|do)|if")
                 ? Optional.empty()
-                : first(this::plan).or(() -> first(this::incomplete));
+                : first(clause -> plan(clause).map(replies::offer)).or(() -> first(this::incomplete));
+    }
+
+    /// Returns the command for a change that is only spoken of, in any form of its verb: `if we replaced node2`. It is
+    /// a looser match than a request needs, and is only good for a preview.
+    Optional<String> mentioned() {
+        var objects = sentence.hosts().size() == 1 ? List.of(" @0", "") : List.of(" @0 with @1", " @0 to @1", "");
+        return sentence.typed().stream()
+                .flatMap(clause -> Stream.of(clause.split(" ", -1)))
+                .map(word -> word.replaceFirst("(?:ed|ing|ment|al)$", ""))
+                .flatMap(stem -> Stream.of(stem, stem + "e"))
+                .filter(Vocabulary::has)
+                .flatMap(word -> Vocabulary.term(word).stream())
+                .distinct()
+                .flatMap(verb -> objects.stream().map(verb::concat))
+                .filter(clause -> !sentence.hosts().isEmpty() || !clause.contains("@"))
+                .flatMap(clause -> plan(clause).stream())
+                .findFirst();
     }
 
     /// Says that there is no plan, if the words ask for some change.
@@ -88,19 +124,14 @@ record Wishes(Sentence sentence, Replies replies) {
                 : clause;
     }
 
-    private Optional<ParsedCommand> plan(String clause) {
+    private Optional<String> plan(String clause) {
         for (var rule : PLANS) {
             var found = rule.clause().matcher(clause);
             if (found.matches()) {
-                var command = rule.command();
-                for (var group = 1; group <= found.groupCount(); group++) {
-                    command = command.replace(
-                            "$" + group,
-                            sentence.hosts()
-                                    .get(Integer.parseInt(found.group(group)))
-                                    .word());
-                }
-                return Optional.of(replies.offer(command));
+                var hosts = IntStream.rangeClosed(1, found.groupCount())
+                        .mapToObj(group -> sentence.hosts().get(Integer.parseInt(found.group(group))))
+                        .map(Sentence.Mention::word);
+                return Optional.of(rule.command().apply(hosts.toList()));
             }
         }
         return Optional.empty();
@@ -109,25 +140,29 @@ record Wishes(Sentence sentence, Replies replies) {
     /// What is clear but lacks a part, and what the bot never does.
     private Optional<ParsedCommand> incomplete(String clause) {
         if (is(clause, "(?:re)?start(?: (?:all|etcd|service|members?))*")) {
-            return Optional.of(replies.pickMember("restart member"));
+            return Optional.of(replies.pickMember(Verb.RESTART_MEMBER));
         }
         if (is(clause, "(?:move|transfer) (?:etcd )?leader(?: to)?")) {
-            return Optional.of(replies.pickMember("move leader to"));
+            return Optional.of(replies.pickMember(Verb.MOVE_LEADER));
         }
-        for (var verb : List.of("replace", "remove", "promote")) {
-            if (is(clause, verb + "(?:" + SOME_MEMBER + ")?")) {
-                return Optional.of(replies.nameMember(verb + " member"));
+        for (var verb : List.of(Verb.REPLACE_MEMBER, Verb.REMOVE_MEMBER, Verb.PROMOTE_MEMBER)) {
+            if (is(clause, Replies.on(verb, "").typed().replace(" member", "(?:" + SOME_MEMBER + ")?"))) {
+                return Optional.of(replies.nameMember(verb));
             }
         }
         if (is(clause, "add(?:" + SOME_MEMBER + "| " + HOST + ")")) {
             return Optional.of(replies.newMember());
         }
-        if (is(clause, "(?:trouble |take )?(?:etcd )?recover(?: (?:etcd|state|on|db))*")) {
+        if (is(
+                clause,
+                "(?:trouble |take )?(?:etcd )?recover(?: (?:etcd|state|on|db|back|all))*(?: on"
+                        + " (?!.*snapshot)[^@]*)?")) {
             return Optional.of(replies.recovery());
         }
         if (is(
                 clause,
-                "(?:snapshot )?restore(?: (?:etcd|db|on|to|with|last|night|snapshots?))*|recover .*snapshots?")) {
+                "(?:snapshot )?restore(?: (?:etcd|db|on|to|with|last|night|snapshots?))*|(?:recover|restore)"
+                        + " .*snapshots?")) {
             return Optional.of(replies.restore());
         }
         return notOurs(clause);

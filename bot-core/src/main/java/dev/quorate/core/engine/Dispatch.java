@@ -111,8 +111,11 @@ final class Dispatch {
     /// Votes and orders do their own account lookup. `stop` gets none, because it must be quick.
     private Optional<Notice> refusalFor(Incoming incoming, ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.Question _, ParsedCommand.Inquiry _, ParsedCommand.Recheck _, ParsedCommand.Quiet _ ->
-                refused(notifier.refusalFor(incoming.place()));
+            case ParsedCommand.Question _,
+                    ParsedCommand.Inquiry _,
+                    ParsedCommand.Recheck _,
+                    ParsedCommand.Quiet _,
+                    ParsedCommand.Objection _ -> refused(notifier.refusalFor(incoming.place()));
             case ParsedCommand.Wanted wanted ->
                 refused(notifier.refusalFor(incoming.place())
                         .or(() -> wanted.preview()
@@ -133,6 +136,7 @@ final class Dispatch {
     private void dispatch(Incoming incoming, ParsedCommand parsed) throws InterruptedException {
         switch (parsed) {
             case ParsedCommand.NotUnderstood strange -> guide.answer(incoming, strange);
+            case ParsedCommand.Objection objection -> guide.answer(incoming, objection);
             case ParsedCommand.Question(var kind, _, var word)
             when kind == ParsedCommand.Kind.HELP && word.isEmpty() && incoming.manner() != Incoming.Manner.PRIVATE ->
                 guide.help(incoming);

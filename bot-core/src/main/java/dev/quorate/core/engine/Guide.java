@@ -1,6 +1,7 @@
 package dev.quorate.core.engine;
 
 import dev.quorate.core.approval.Ruling;
+import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.command.Colloquial;
 import dev.quorate.core.command.CommandButton;
@@ -17,6 +18,7 @@ import dev.quorate.core.run.Progress;
 import dev.quorate.core.run.RunState;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -41,7 +43,13 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
         var parsed = askedAgain(incoming).orElseGet(() -> understood(grammar, incoming));
         var colloquial = new Colloquial(grammar, known(incoming));
         if (incoming.manner() == Incoming.Manner.OVERHEARD) {
-            return Optional.of(parsed).filter(_ -> colloquial.isForUs(parsed, line(incoming)) || wouldHalt(incoming));
+            return colloquial
+                    .overheard(parsed, incoming.text())
+                    .filter(objection ->
+                            concerned(incoming, objection).findAny().isPresent())
+                    .map(ParsedCommand.class::cast)
+                    .or(() -> Optional.of(parsed)
+                            .filter(_ -> colloquial.isForUs(parsed, line(incoming)) || wouldHalt(incoming)));
         }
         return Optional.of(colloquial.meaning(parsed, incoming.text()));
     }
@@ -110,6 +118,41 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
                 parsed.buttons().isEmpty() && !parsed.command() ? fitting(incoming) : parsed.buttons());
     }
 
+    /// Names the open plans, and the command that ends each. It advises nothing else for a host.
+    void answer(Incoming incoming, ParsedCommand.Objection objection) {
+        var concerned = concerned(incoming, objection).toList();
+        var lines = (concerned.isEmpty() ? open(incoming) : concerned.stream())
+                .map(run -> ending(incoming, run))
+                .collect(Collectors.joining("\n"));
+        var stoppedNothing = "These words stop no run and deny no plan.";
+        Refusal refusal;
+        if (lines.isEmpty()) {
+            refusal = no(
+                    "No plan is open here, so there is nothing to stop.",
+                    "These words do not block a later plan. If somebody asks for one, deny it on its card.");
+        } else if (objection.understood()) {
+            refusal = no(stoppedNothing, lines);
+        } else {
+            refusal = no(
+                    Grammar.NOT_UNDERSTOOD + " " + stoppedNothing,
+                    "Say `diagnose` to see how the cluster is. If you object to a plan:\n" + lines);
+        }
+        notifier.offer(
+                incoming.place(),
+                new Notice.Refused(refusal, Notice.Audience.ASKER),
+                objection.understood() ? CommandButton.each(List.of("status")) : fitting(incoming));
+    }
+
+    /// The open plans with a step on a host that the objection names, or all if it names none.
+    private Stream<Progress> concerned(Incoming incoming, ParsedCommand.Objection objection) {
+        return open(incoming)
+                .filter(run -> objection.hosts().isEmpty()
+                        || run.request().plan().steps().stream()
+                                .flatMap(step -> Stream.concat(
+                                        Stream.of(step.target()), step.effects().host().map(Address::value).stream()))
+                                .anyMatch(host -> objection.hosts().contains(host.toLowerCase(Locale.ROOT))));
+    }
+
     private Refusal adviceFor(Incoming incoming, RunWish wish, String plan) {
         return switch (wish) {
             case YES ->
@@ -150,7 +193,8 @@ record Guide(Grammar grammar, Rooms rooms, Ledger ledger, Notifier notifier) {
         }
         return run.choices().isEmpty()
                 ? halting(run)
-                : "Plan " + plan + " has halted." + HaltedRunText.ofAbort(run) + " If you want that, say `abort " + plan
+                : "Plan " + plan + ", \"" + run.request().plan().title() + "\", has halted."
+                        + HaltedRunText.ofAbort(run) + " If you want that, say `abort " + plan
                         + "`."
                         + onward(run)
                                 .map(order -> " To go on instead, say `" + order + "`.")

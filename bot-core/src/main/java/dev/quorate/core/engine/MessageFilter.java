@@ -36,7 +36,10 @@ final class MessageFilter {
 
     private static boolean isQuestion(ParsedCommand parsed) {
         return switch (parsed) {
-            case ParsedCommand.Question _, ParsedCommand.Inquiry _, ParsedCommand.NotUnderstood _ -> true;
+            case ParsedCommand.Question _,
+                    ParsedCommand.Inquiry _,
+                    ParsedCommand.NotUnderstood _,
+                    ParsedCommand.Objection _ -> true;
             case ParsedCommand.Wanted wanted -> wanted.preview();
             case ParsedCommand.Recheck _,
                     ParsedCommand.Quiet _,

@@ -84,7 +84,6 @@ final class AlmostCommandsTest {
     @ParameterizedTest(name = "`{0}`")
     @ValueSource(
             strings = {
-                "recover cluster from",
                 "recover cluster from node1 lost",
                 "recover cluster from node1 without node2",
                 "add member node4",

@@ -90,7 +90,7 @@ class AnyLineTest {
             case ParsedCommand.Control control ->
                 Stream.concat(
                         control.plan().stream(), control.cluster().stream().map(ClusterName::value));
-            case ParsedCommand.NotUnderstood _ -> Stream.of();
+            case ParsedCommand.NotUnderstood _, ParsedCommand.Objection _ -> Stream.of();
         };
     }
 

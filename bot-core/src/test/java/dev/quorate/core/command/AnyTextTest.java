@@ -27,7 +27,7 @@ final class AnyTextTest {
     private static final List<String> PIECES = List.of(
             ("replace repalce member move to on stop stpo approve aprove deny 7f3a91c2 because please not node2 node7"
                 + " node 2 prod etcdctl add remove --user --peer-urls= a:b http:// [fd00::2]:2379 logs help 3.6"
-                + " upgrade , ? ! \n"
+                + " upgrade dont touch leave alone wrong simulate if replaced mute since , ? ! \n"
                 + " ` \" \u201c \\ $( $1 @0 @9 - \u2014 \u0130 \ud83d")
                     .split(" ", -1));
 
@@ -50,6 +50,7 @@ final class AnyTextTest {
                         .isInstanceOfAny(
                                 ParsedCommand.Question.class,
                                 ParsedCommand.Inquiry.class,
+                                ParsedCommand.Objection.class,
                                 ParsedCommand.NotUnderstood.class);
             }
         }
@@ -58,7 +59,21 @@ final class AnyTextTest {
     @Test
     void the_longest_message_of_one_repeated_piece_is_read_within_two_seconds() {
         var threads = ManagementFactory.getThreadMXBean();
-        Stream.of("who ", "a", "a:", "1.", "\u201c", "--user ", "$(", "@0 node2 ", "what can ", " ")
+        Stream.of(
+                        "who ",
+                        "a",
+                        "a:",
+                        "1.",
+                        "\u201c",
+                        "--user ",
+                        "$(",
+                        "@0 node2 ",
+                        "what can ",
+                        " ",
+                        "dont ",
+                        "leave ",
+                        "bring ",
+                        "is etcd ")
                 .forEach(piece -> {
                     var began = threads.getCurrentThreadCpuTime();
                     assertThat(meaning(Passwords.hidden("etcdctl --user " + piece.repeat(61_000 / piece.length()))))
@@ -67,6 +82,14 @@ final class AnyTextTest {
                             .as(piece)
                             .isLessThan(Duration.ofSeconds(2));
                 });
+    }
+
+    @Test
+    void in_a_room_with_two_clusters_a_guess_is_admitted_before_the_cluster_is_asked_for() {
+        assertThat(meaning("my laptop is slow"))
+                .isInstanceOfSatisfying(
+                        ParsedCommand.NotUnderstood.class,
+                        no -> assertThat(no.refusal().why()).isEqualTo("I did not understand that."));
     }
 
     @Test

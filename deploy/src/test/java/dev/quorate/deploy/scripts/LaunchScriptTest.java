@@ -63,6 +63,15 @@ final class LaunchScriptTest {
     }
 
     @Test
+    void without_a_usable_locale_java_reads_its_arguments_as_utf_8() throws IOException, InterruptedException {
+        Files.writeString(java.resolve("bin/java"), "#!/bin/sh\nlocale charmap\n");
+        for (var lang : List.of("", "C", "xx_XX.UTF-8")) {
+            var environment = Map.of("JAVA_HOME", java.toString(), "LC_ALL", "", "LC_CTYPE", "", "LANG", lang);
+            assertThat(run(environment, "chat").said()).as(lang).isEqualTo("UTF-8\n");
+        }
+    }
+
+    @Test
     void the_record_is_read_with_the_compiler_that_makes_hashes_quick() throws IOException, InterruptedException {
         var environment = Map.of("JAVA_HOME", java.toString());
         assertThat(run(environment, "record", "verify").said()).contains("-XX:TieredStopAtLevel=4");

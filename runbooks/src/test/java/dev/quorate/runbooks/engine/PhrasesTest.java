@@ -3,11 +3,14 @@ package dev.quorate.runbooks.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.core.cluster.ClusterName;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.command.Colloquial;
 import dev.quorate.core.command.Grammar;
 import dev.quorate.core.command.Known;
 import dev.quorate.core.command.Offer;
 import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.command.Prefaced;
 import dev.quorate.core.command.RunWish;
 import dev.quorate.runbooks.Runbooks;
 import dev.quorate.runbooks.stage.Golden;
@@ -32,9 +35,17 @@ final class PhrasesTest {
                     .mapToObj(n -> Known.Host.of(PROD, "10.0.1." + n, "10.0.1." + n, "node" + n, "8e9e05c52164694" + n))
                     .toList(),
             () -> false);
+    private static final ClusterState SEEN = Scene.of(3).state();
 
     @ParameterizedTest
-    @ValueSource(strings = {"phrases-of-first-use", "phrases-at-night", "phrases-pasted", "phrases-that-mislead"})
+    @ValueSource(
+            strings = {
+                "phrases-of-first-use",
+                "phrases-at-night",
+                "phrases-pasted",
+                "phrases-that-mislead",
+                "phrases-of-a-shift"
+            })
     void each_phrase_keeps_its_meaning(String name) throws IOException {
         var phrases = Files.readAllLines(Path.of("src/test/resources/golden/" + name + ".txt")).stream()
                 .filter(line -> !line.startsWith("    "))
@@ -59,7 +70,17 @@ final class PhrasesTest {
                 .meaning(Colloquial.command(GRAMMAR, typed.replace('\n', ' ')), typed)) {
             case ParsedCommand.Inquiry inquiry ->
                 "answers " + inquiry.question().phrase().head()
-                        + inquiry.member().map(member -> " " + member).orElse("");
+                        + inquiry.member().map(member -> " " + member).orElse("")
+                        + (inquiry.question() instanceof Prefaced prefaced
+                                ? ", after: " + prefaced.firstLine().apply(SEEN)
+                                : "");
+            case ParsedCommand.Objection objection ->
+                "objects"
+                        + objection.hosts().stream()
+                                .filter(name -> name.startsWith("node"))
+                                .sorted()
+                                .map(" to "::concat)
+                                .collect(Collectors.joining());
             case ParsedCommand.Question question ->
                 ("answers " + question.kind().name().toLowerCase(Locale.ROOT) + " " + question.word()).strip();
             case ParsedCommand.Wanted wanted -> "ASKS FOR " + wanted.runbook();

@@ -155,13 +155,4 @@ final class SmallQuestionsTest {
             assertThat(room.texts()).isEmpty();
         }
     }
-
-    @Test
-    void an_objection_in_other_words_is_told_that_it_has_stopped_nothing() throws InterruptedException {
-        try (var room = new OutboxBot()) {
-            room.plan();
-            assertThat(room.reply("bob", "guys do not continue with node2!").text())
-                    .contains("stop no run", "`stop`");
-        }
-    }
 }

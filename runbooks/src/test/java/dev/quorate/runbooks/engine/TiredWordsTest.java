@@ -2,6 +2,7 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -66,6 +67,23 @@ final class TiredWordsTest {
         var plan = bot.plan("replace member 10.0.1.2 because it died");
         assertThat(bot.refusal("bob", typed)).contains("`" + verb + " " + plan);
         assertThat(bot.record()).hasSize(1);
+    }
+
+    @Test
+    void a_diagnosis_that_is_a_guess_says_so_first() throws InterruptedException {
+        assertThat(bot.answer("alice", "can you open a ticket for this"))
+                .startsWith("I did not understand that. Here is how the cluster is.\n");
+    }
+
+    /// A script that asked for a plan and got none must not exit with 0, even if the cluster is healthy.
+    @ParameterizedTest
+    @CsvSource({"recover cluster, recover", "restore cluster because the keys are gone, restore"})
+    void a_recovery_without_a_source_takes_a_look_and_is_no_success(String typed, String verb)
+            throws InterruptedException {
+        var report = ((Notice.Reported) bot.reply("alice", typed)).report();
+        assertThat(report.text()).startsWith("I planned nothing. `" + verb + " cluster from` needs a source");
+        assertThat(report.verdict()).isEqualTo(Report.Verdict.UNHEALTHY);
+        assertThat(bot.journal.runs()).isEmpty();
     }
 
     @Test

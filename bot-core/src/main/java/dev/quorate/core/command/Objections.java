@@ -1,0 +1,78 @@
+package dev.quorate.core.command;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Recognizes that somebody does not want a change. It reads the words as typed, because their form decides: `do not
+/// restart node2` objects, while `node2 does not restart` and `we never restarted node2` report.
+record Objections(Sentence sentence) {
+    private static final String CHANGE = "(?:touch|replace|remove|delete|wipe|kill|reboot|restart|rebuild|evict|kick"
+            + "|defrag|defragment|promote|restore|recover|approve|mess with|shut down)";
+    private static final String CHANGED =
+            "(?:touch|replac|remov|delet|wip|kill|reboot|restart|evict|defragment|promot|mov|stopp|chang)";
+    private static final String THING = "(?:@|it|that|this|them|anything)";
+    private static final String HOST = "(?:host|node|member|server|machine|box|one|plan)";
+    private static final String WRONG =
+            "(?:^|(?:thats|its|is|youre|you(?: \\S+){1,2}) )(?:(?:the|a|on) ){0,2}(?:wrong|not the right) ";
+    private static final String DONT = "(?:dont|don t|do not|donot)";
+
+    /// After `dont`, these speak of oneself or of a symptom.
+    private static final String NO_ORDER =
+            "(?:know|see|understand|get|have|think|remember|care|mind|worry|panic|forget|seem|work|respond|answer|come)";
+
+    private static final List<Pattern> FIRM = Stream.of(
+                    // Orders not to act.
+                    Sentence.ORDER + DONT + " (?!" + NO_ORDER + "\\b)\\S+ (?:\\S+ ){0,4}" + THING,
+                    Sentence.ORDER + "(?:" + DONT + "|never|not) (?:" + CHANGE + "|start|stop|run|do|go|move|change)",
+                    "(?:" + DONT + "|never|(?:must|should) ?no?t|(?:rather|better|lets) not|not to|no need to|nobody"
+                            + "|no ?one) (?:(?:want|is|to|may|should) ){0,2}(?:" + CHANGE + "(?:e?s)? (?:" + THING
+                            + "|the|etcd|" + HOST + ")|touch|proceed|continue|approve|go ahead|do " + THING + ")",
+                    "(?:(?:must|should|shall|may) ?no?t|not to) be (?:" + CHANGED + "ed|rebuilt)",
+                    DONT + " want (?:you|@|this|that|it)",
+                    // Keeping away from a host.
+                    "hands off(?! leader)|off limits|(?:stay|keep) (?:away|off|clear)|back off(?: @)?$|hold off",
+                    Sentence.ORDER + "no (?:changes|reboots|restarts|work) (?:on|to|of|for) @",
+                    "(?:leave|let|keep) (?:\\S+ ){1,5}(?:alone|untouched|as is|as it is|be$)",
+                    Sentence.ORDER + "(?:leave|keep|spare|skip) (?:" + HOST + " )?@",
+                    // The wrong target. `I wiped the wrong host` is a cry for help.
+                    WRONG + HOST,
+                    Sentence.ORDER + "not (?:@|(?:that|this) " + HOST + ")",
+                    // Disagreement.
+                    "veto|objection|(?:i|we) (?:object|disagree)|(?:im|am|are) against|" + DONT + " agree",
+                    "(?:bad|terrible|not a good) idea|not (?:ok|okay|fine|happy|comfortable) with (?:this|that|it|the"
+                            + " plan)",
+                    // Orders to end a plan.
+                    Sentence.ORDER + "(?:cancel|abort|stop|halt|pause|scrap|reject) (?:\\S+ ){0,2}"
+                            + "(?:plan|run|repair|replace|replacement|removal|restart|recovery|restore|defrag\\w*)",
+                    Sentence.ORDER + "(?:(?:stop|quit) " + CHANGED + "ing|scrap " + THING + "|call (?:\\S+ ){0,2}off)")
+            .map(Sentence::whole)
+            .toList();
+
+    private static final Pattern HESITANT = Sentence.whole(Sentence.ORDER
+            + "(?:stop|halt|pause|cancel|abort|wait|undo|hold on|hang on)|" + WRONG + "(?:ip|address|cluster)");
+    private static final Pattern QUESTION = Pattern.compile("(?:why|whats?|how|when|who|which|if|is|are|does|did) ");
+
+    /// Whether the words can hardly mean anything else.
+    boolean isFirm() {
+        return sentence.typed().stream()
+                .filter(clause -> !QUESTION.matcher(clause).lookingAt())
+                .anyMatch(clause ->
+                        FIRM.stream().anyMatch(form -> form.matcher(clause).find()));
+    }
+
+    /// Whether the words would be an objection if a plan were open. `wait, is etcd ok?` is a question.
+    boolean isHesitant() {
+        return sentence.says(HESITANT) && !asks();
+    }
+
+    /// Whether the words say no about a host: `node2 is not yours`.
+    boolean isPossible() {
+        return !sentence.hosts().isEmpty() && sentence.has("not") && !asks();
+    }
+
+    private boolean asks() {
+        return sentence.typed().stream()
+                .anyMatch(clause -> QUESTION.matcher(clause).lookingAt());
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.port.Incoming.Manner;
+import dev.quorate.core.run.RunState;
+import dev.quorate.runbooks.stage.OutboxBot;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Informal words against a plan decide nothing, and are told what would.
+final class ObjectionsTest {
+    private static final String TITLE = "\"replace member 10.0.1.2";
+    private static final List<String> OBJECTIONS = List.of(
+            "do NOT touch 10.0.1.2",
+            "Don\u2019t touch node2!",
+            "leave node2 alone",
+            "hands off",
+            "that's the wrong host");
+
+    private final OutboxBot room = new OutboxBot();
+
+    @AfterEach
+    void close() {
+        room.close();
+    }
+
+    @Test
+    void a_waiting_plan_is_named_with_the_command_that_ends_it_also_if_the_words_are_overheard()
+            throws InterruptedException {
+        var plan = room.plan();
+        for (var words : OBJECTIONS) {
+            for (var manner : List.of(Manner.ADDRESSED, Manner.OVERHEARD)) {
+                assertThat(room.reply("bob", words, manner).text())
+                        .as(words)
+                        .contains("stop no run and deny no plan", TITLE, "`deny " + plan + " because ...`");
+            }
+        }
+        assertThat(room.reply("alice", "hands off").text()).contains("`withdraw " + plan + "`");
+        assertThat(room.reply("bob", "wait, node2 is fine").text()).contains("`deny " + plan);
+        assertThat(room.record()).hasSize(1);
+    }
+
+    @Test
+    void a_run_is_named_with_stop_and_goes_on() throws Exception {
+        var plan = room.plan();
+        var answer = new CompletableFuture<String>();
+        room.interceptor.before(
+                "Fence",
+                () -> answer.complete(room.reply("carol", "do NOT touch 10.0.1.2", Manner.OVERHEARD)
+                        .text()));
+        room.reply("bob", "approve " + plan);
+        room.awaits(RunState.DONE);
+        assertThat(answer.get()).contains("stop no run", TITLE, "`stop " + plan + "`");
+    }
+
+    @Test
+    void without_a_plan_it_says_so_and_advises_nothing_for_the_host() throws InterruptedException {
+        room.cluster.wipe(2);
+        for (var words : OBJECTIONS) {
+            assertThat(room.reply("bob", words).text())
+                    .contains("No plan is open")
+                    .doesNotContainIgnoringCase("replace");
+        }
+    }
+
+    @Test
+    void overheard_words_that_concern_no_open_plan_get_no_answer() throws InterruptedException {
+        room.hears(room.said("bob", "do not touch 10.0.1.2", Manner.OVERHEARD));
+        assertThat(room.left()).isEmpty();
+        room.plan();
+        for (var talk : List.of("do not touch 10.0.1.9", "don't worry about it", "wait for the logs")) {
+            room.hears(room.said("bob", talk, Manner.OVERHEARD));
+        }
+        assertThat(room.left()).isEmpty();
+        assertThat(room.texts()).noneMatch(text -> text.contains("I did nothing"));
+    }
+
+    @Test
+    void unknown_words_may_be_an_objection_while_a_plan_waits_but_a_question_is_none() throws InterruptedException {
+        var plan = room.plan();
+        for (var words : List.of("10.0.1.2 belongs to Maria", "node2 is not yours")) {
+            assertThat(room.reply("bob", words).text())
+                    .contains("I did not understand that.", "`deny " + plan + " because ...`");
+        }
+        assertThat(room.reply("bob", "node2 does not start").text()).startsWith("prod-eu ");
+        assertThat(room.reply("bob", "wait, is etcd ok?").text()).startsWith("prod-eu ");
+    }
+}
