@@ -82,7 +82,7 @@ public record Colloquial(Grammar grammar, Known known) {
                 .or(topics::particular)
                 .or(() -> consent(sentence, replies))
                 .or(wishes::unknown)
-                .or(() -> new Objections(sentence).isPossible() ? doubt(topics) : Optional.empty())
+                .or(() -> new Dissent(sentence).isPossible() ? doubt(topics) : Optional.empty())
                 .or(topics::general)
                 .or(() -> Optional.of(replies.advice("I am here.", Grammar.FIRST_STEPS, "diagnose", "help"))
                         .filter(_ -> topics.isSmallTalk()))
@@ -219,13 +219,13 @@ public record Colloquial(Grammar grammar, Known known) {
     /// have such words too, and a pasted password needs its warning.
     private static Optional<ParsedCommand> objection(String text, Sentence sentence) {
         var isPaste = Passwords.wereIn(text) || (PastedTrouble.isIn(text) && PastedTrouble.isBulk(text));
-        return !isPaste && new Objections(sentence).isFirm()
+        return !isPaste && new Dissent(sentence).isFirm()
                 ? Optional.of(new ParsedCommand.Objection(sentence.hostNames(), true))
                 : Optional.empty();
     }
 
     private Optional<ParsedCommand> hesitation(Sentence sentence) {
-        return new Objections(sentence).isHesitant() && known.hasOpenRun().getAsBoolean()
+        return new Dissent(sentence).isHesitant() && known.hasOpenRun().getAsBoolean()
                 ? Optional.of(new ParsedCommand.Objection(sentence.hostNames(), true))
                 : Optional.empty();
     }

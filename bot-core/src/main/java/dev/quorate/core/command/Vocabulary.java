@@ -97,7 +97,8 @@ final class Vocabulary {
         trouble: unhealthy unreachable unavailable unstable degraded notready refused denied readonly flapping
         trouble: restarting restarts oom oomkilled killed stopped split election elections inconsistent mismatch
         trouble: screwed borked unresponsive mistake accident accidentally wrong bad weird strange sick red fire problem problems issue issues outage incident disaster
-        trouble: fell fallen falling sluggish forever ages hosed toast fried wedged flaky funny odd unhappy worry worried vanished disappeared
+        trouble: fell fallen falling sluggish forever ages
+        trouble: hosed toast fried wedged flaky funny odd unhappy worry worried vanished disappeared
         trouble: emergency urgent critical alert alerts firing paged pager wtf omg damn shit fuck fucked ugh
         """;
 

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// Recognizes that somebody does not want a change. It reads the words as typed, because their form decides: `do not
 /// restart node2` objects, while `node2 does not restart` and `we never restarted node2` report.
-record Objections(Sentence sentence) {
+record Dissent(Sentence sentence) {
     private static final String CHANGE = "(?:touch|replace|remove|delete|wipe|kill|reboot|restart|rebuild|evict|kick"
             + "|defrag|defragment|promote|restore|recover|approve|mess with|shut down)";
     private static final String CHANGED =
@@ -19,7 +19,8 @@ record Objections(Sentence sentence) {
 
     /// After `dont`, these speak of oneself or of a symptom.
     private static final String NO_ORDER =
-            "(?:know|see|understand|get|have|think|remember|care|mind|worry|panic|forget|seem|work|respond|answer|come)";
+            "(?:know|see|understand|get|have|think|remember|care|mind|worry|panic|forget|seem|work|respond|answer"
+                    + "|come)";
 
     private static final List<Pattern> FIRM = Stream.of(
                     // Orders not to act.
