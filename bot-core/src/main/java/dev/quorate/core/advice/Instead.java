@@ -72,7 +72,7 @@ record Instead(String text) {
         var first = cures.getFirst();
         return first instanceof Cure.Command(_, var command)
                 ? text.contains("`" + command + "`")
-                : text.contains(first.words());
+                : text.contains(first.words()) || first.words().contains(beforeAskingAgain());
     }
 
     boolean asksAgain() {

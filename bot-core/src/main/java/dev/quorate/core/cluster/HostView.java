@@ -65,10 +65,7 @@ public sealed interface HostView {
             toolVersions = Map.copyOf(toolVersions);
         }
 
-        /// Whether nothing is left that could start etcd: no unit, or a kubelet without etcd's manifest.
-        public boolean isDismantled() {
-            return owner instanceof Nobody;
-        }
+        
 
         /// Returns the version of the restore tool, which may differ from etcd's; empty if the tool reports none.
         public Optional<Version> restorerVersion() {

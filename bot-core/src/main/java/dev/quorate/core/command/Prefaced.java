@@ -5,6 +5,7 @@ import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.plan.Target;
 import java.util.Optional;
 import java.util.Set;
@@ -39,8 +40,8 @@ public record Prefaced(Question question, Function<ClusterState, String> firstLi
     }
 
     @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
-        var report = question.answer(member, seen);
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
+ var report = question.answer(member, seen, planner);
         return new Report(
                 report.verdict(),
                 Stream.concat(Stream.of(Report.Row.text(firstLine.apply(seen))), report.rows().stream())
@@ -52,7 +53,7 @@ public record Prefaced(Question question, Function<ClusterState, String> firstLi
     }
 
     @Override
-    public Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second) {
-        return question.followUp(member, first, second);
+    public Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second, Planner planner) {
+ return question.followUp(member, first, second, planner);
     }
 }

@@ -13,17 +13,22 @@ import java.util.stream.Stream;
 
 /// Chooses what a cluster without quorum is rebuilt from: the furthest data on a host, or a snapshot that has more.
 public record LastResort(ClusterState seen) {
-    /// The hosts that a recovery or a restore must be told to leave out.
-    public List<Address> away() {
+    /// The hosts that cannot take part as they are.
+    List<Address> away() {
         return seen.hosts().stream()
                 .map(HostView::address)
                 .filter(host -> GoneHost.isAway(host, seen) || isDismantled(host))
                 .toList();
     }
 
+    /// The hosts that a recovery or a restore must be told to leave out.
+    private List<Address> silent() {
+        return away().stream().filter(host -> GoneHost.isAway(host, seen)).toList();
+    }
+
     /// Whether the host answers, has a member's endpoint, and has nothing any more that could start etcd.
-    boolean isDismantled(Address host) {
-        return seen.facts(host).filter(HostView.Facts::isDismantled).isPresent()
+    private boolean isDismantled(Address host) {
+        return seen.facts(host).filter(facts -> facts.owner() instanceof HostView.Nobody).isPresent()
                 && seen.voterHosts().contains(host);
     }
 
@@ -61,11 +66,11 @@ public record LastResort(ClusterState seen) {
     }
 
     public BotCommand recovery(Address survivor) {
-        return BotCommand.recover(survivor).losing(away());
+        return BotCommand.recover(survivor).losing(silent());
     }
 
     public BotCommand restore(Snapshot snapshot) {
         return (seen.snapshot().equals(Optional.of(snapshot)) ? BotCommand.RESTORE_LATEST : BotCommand.restore(snapshot))
-                .losing(away());
+                .losing(silent());
     }
 }

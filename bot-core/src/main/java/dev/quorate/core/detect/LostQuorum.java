@@ -76,10 +76,10 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         if (members.size() - withoutData.size() < majority) {
             return Optional.of(lost(withoutData, away));
         }
-        return Optional.of(others.size() < majority && away.size() < members.size() ? away(away) : waiting(away));
+        return Optional.of(others.size() < majority && seen.hosts().stream().anyMatch(host -> host.seen().isPresent()) ? away(away) : waiting(away));
     }
 
-    /// A member that has started without a quorum answers no client. It only waits, if too few others could vote.
+    /// A member that has started without a quorum answers no client. It only waits, if too few others could vote. And who has no vote is not why the quorum is missing.
     boolean explains(Finding finding) {
         if (!finding.code().equals(Unexplained.DOWN) || !(seen.health() instanceof ClusterHealth.NoQuorum)) {
             return false;
@@ -88,7 +88,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
         var waiting = voters.stream()
                 .filter(host -> seen.unit(host).filter(HostView.UnitFacts::running).isPresent() && Copy.on(host, seen).isPresent() && !lacksData(host))
                 .toList();
-        return 2 * waiting.size() <= voters.size() && waiting.stream().anyMatch(finding::isOn);
+        return voters.stream().noneMatch(finding::isOn) || (2 * waiting.size() <= voters.size() && waiting.stream().anyMatch(finding::isOn));
     }
 
     private boolean lacksData(Address host) {
@@ -103,7 +103,7 @@ record LostQuorum(ClusterState seen, List<Finding> found) {
             var returns = finding.meaning(EFFECT + " The quorum returns when a majority of the members is back.");
             return isStartBarred()
                     ? rebuilt(finding.meaning(EFFECT + " A start of single members could lose writes."), away)
-                    : away.isEmpty() || away.size() == seen.voterHosts().size() ? returns : rebuilt(returns, away);
+                    : away.isEmpty() || seen.hosts().stream().allMatch(host -> host.seen().isEmpty()) ? returns : rebuilt(returns, away);
         }
         return finding.meaning(EFFECT
                         + " The members run, and I do not know why they elect no leader. The usual causes are"

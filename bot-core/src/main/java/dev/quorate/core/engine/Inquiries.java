@@ -1,9 +1,11 @@
 package dev.quorate.core.engine;
 
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.command.CommandButton;
 import dev.quorate.core.command.ParsedCommand;
 import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
@@ -11,8 +13,10 @@ import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.port.Incoming;
+import dev.quorate.core.question.RecoverySource;
 import java.util.List;
 import java.util.stream.Stream;
+
 /// Answers the questions about a cluster: one look, then the report. They work while a run is under way.
 
 final class Inquiries {
@@ -58,6 +62,12 @@ final class Inquiries {
         var question = inquiry.question();
         var seen = checkups.at(cluster, question.details());
         var planner = planning.of(cluster.inventory());
+        if (question instanceof RecoverySource source) {
+            var advice = new Advisor(planner, seen).advice();
+            var findings = advice.findings().stream().filter(Finding::matters).map(Finding::withoutLogs).toList();
+            notifier.tell(incoming.place(), new Notice.Refused(source.refusal(seen, planner, advice), Notice.Audience.ROOM, findings));
+            return;
+        }
         tell(incoming, question, question.answer(inquiry.member(), seen, planner), seen);
         if (question.samplesTwice()) {
             var later = checkups.again(cluster, seen);

@@ -1,20 +1,24 @@
 package dev.quorate.core.question;
 
+import dev.quorate.core.advice.Advice;
+import dev.quorate.core.advice.Advisor;
+import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Utc;
+import dev.quorate.core.detect.LastResort;
 import dev.quorate.core.finding.Question;
 import dev.quorate.core.finding.Report;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
+import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Target;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/// `recover cluster` or `restore cluster` without a source. Help does not list it.
-///
-/// Its verdict is never "healthy": a script that asked for a plan and got none must not exit with 0.
+/// `recover cluster` or `restore cluster` without a source. It is refused with the whole command. Help does not list it.
 public record RecoverySource(Kind kind) implements Question {
-    private static final Diagnose DIAGNOSE = new Diagnose();
+    
 
     /// The command that was meant.
     public enum Kind {
@@ -47,29 +51,42 @@ public record RecoverySource(Kind kind) implements Question {
 
     @Override
     public Set<Detail> details() {
-        return DIAGNOSE.details();
+        return new Health().details();
     }
 
     @Override
-    public boolean samplesTwice() {
-        return DIAGNOSE.samplesTwice();
+    public Report answer(Optional<Target> member, ClusterState seen, Planner planner) {
+        var advisor = new Advisor(planner, seen);
+        return Report.of(refusal(seen, planner, advisor.advice()).text().lines().map(Report.Row::text).toList());
     }
 
-    @Override
-    public Report answer(Optional<Target> member, ClusterState seen) {
-        var report = DIAGNOSE.answer(member, seen);
-        var first = Report.Row.text("I planned nothing. `" + kind.words + " from` needs a source: " + kind.source);
-        return new Report(
-                Report.Verdict.UNHEALTHY,
-                Stream.concat(Stream.of(first), report.rows().stream()).toList(),
-                report.findings(),
-                report.buttons(),
-                report.file(),
-                report.moreFollows());
+    public Refusal refusal(ClusterState seen, Planner planner, Advice advice) {
+        var what = "I planned nothing for " + seen.name() + ".";
+        var why = "`" + kind.words + " from` needs a source: " + kind.source;
+        var isNextStep = advice.commands().stream().anyMatch(command -> command.startsWith(kind.words));
+        var instead = isNextStep
+                ? "Ask " + BotCommand.DIAGNOSE + "."
+                : whole(seen).map(command -> offering(command, seen, planner)).orElse(
+                        kind == Kind.RECOVER ? "I see no host that has any data." : "I have no snapshot of this cluster.");
+        return new Advisor(planner, seen).completed(new Refusal(what, why, instead), advice);
     }
 
-    @Override
-    public Optional<Report> followUp(Optional<Target> member, ClusterState first, ClusterState second) {
-        return DIAGNOSE.followUp(member, first, second).map(report -> report.judging(false));
+    private Optional<BotCommand> whole(ClusterState seen) {
+        var resort = new LastResort(seen);
+        return switch (kind) {
+            case RECOVER -> resort.survivor().map(resort::recovery);
+            case RESTORE -> seen.snapshot().map(resort::restore);
+        };
+    }
+
+    private String offering(BotCommand command, ClusterState seen, Planner planner) {
+        if (planner.plan(command.typed(), seen).orElse(null) instanceof Refusal refusal) {
+            return "It would not work now. " + refusal.why();
+        }
+        var source = switch (kind) {
+            case RECOVER -> command.object() + " has the newest data that I could read.";
+            case RESTORE -> "My newest snapshot is from " + Utc.day(seen.snapshot().orElseThrow().at()) + ".";
+        };
+        return source + (command.clause().isEmpty() ? " If you need that, ask " : " Only if " + command.clause() + " is gone for good, ask ") + command + ".";
     }
 }

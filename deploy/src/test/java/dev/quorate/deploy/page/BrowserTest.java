@@ -3,6 +3,7 @@ package dev.quorate.deploy.page;
 import static dev.quorate.deploy.page.PageStage.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.advice.Advice;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
@@ -245,8 +246,7 @@ final class BrowserTest {
                 view.inventory(),
                 true,
                 Optional.of(seen),
-                HOSTILE,
-                List.of(finding),
+                HOSTILE, new Advice(List.of(finding), Optional.of(finding)),
                 past,
                 Optional.of(at.plusSeconds(7200)));
     }

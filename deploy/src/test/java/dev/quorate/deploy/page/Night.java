@@ -2,6 +2,7 @@ package dev.quorate.deploy.page;
 
 import static dev.quorate.deploy.page.PageStage.OPS;
 
+import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Past;
@@ -74,7 +75,7 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
                 true,
                 sick.seen(),
                 sick.headline(),
-                sick.findings(),
+                sick.advice(),
                 past(stage.clock.now()),
                 Optional.empty()));
         stage.configure(PageStage.people("alice", "bob"), Optional.empty());
@@ -103,8 +104,7 @@ record Night(PageStage stage, RunId done, RunId running, RunId quiet) {
                 view.inventory(),
                 true,
                 Optional.of(seen.with(seen.exam().beside(List.of(open)))),
-                view.headline(),
-                List.of(),
+                view.headline(), new Advice(List.of(), Optional.empty()),
                 view.past(),
                 Optional.empty());
     }

@@ -3,6 +3,7 @@ package dev.quorate.deploy.page;
 import static dev.quorate.deploy.page.PageStage.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.advice.Advice;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Past;
 import dev.quorate.core.run.RunEvent;
@@ -77,7 +78,7 @@ final class PageContentTest {
                 new Past.Point(second - 60, false, false, none, none, none, none));
         var past = new Past(Map.of(new Address("10.0.1.1"), new Past.Course(points, List.of())), List.of());
         stage.show(new ClusterView(
-                view.inventory(), true, view.seen(), view.headline(), List.of(), past, Optional.empty()));
+                view.inventory(), true, view.seen(), view.headline(), new Advice(List.of(), Optional.empty()), past, Optional.empty()));
 
         assertThat(alice.get("/clusters/prod").body())
                 .contains("no answer from")
@@ -90,8 +91,7 @@ final class PageContentTest {
                 stage.look("prod").inventory(),
                 false,
                 Optional.empty(),
-                "Not seen yet.",
-                List.of(),
+                "Not seen yet.", new Advice(List.of(), Optional.empty()),
                 Past.NONE,
                 Optional.empty()));
 

@@ -1,6 +1,7 @@
 package dev.quorate.deploy.page;
 
 import dev.quorate.chat.slack.fake.Waiting;
+import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.approval.Person;
 import dev.quorate.core.approval.Policy;
 import dev.quorate.core.cluster.ClusterName;
@@ -13,6 +14,7 @@ import dev.quorate.core.layout.PageAddress;
 import dev.quorate.core.observe.Checkups;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Detail;
+import dev.quorate.core.plan.Planner;
 import dev.quorate.core.port.Entrance;
 import dev.quorate.core.port.Incoming;
 import dev.quorate.core.port.Inventory;
@@ -184,8 +186,7 @@ final class PageStage implements Board, AutoCloseable {
                     watched(name).inventory(),
                     true,
                     Optional.of(seen),
-                    StateLine.of(seen, findings),
-                    findings,
+                    StateLine.of(seen, findings), new Advisor(Planner.NONE, seen).on(findings),
                     Past.NONE,
                     Optional.empty()));
         } catch (InterruptedException e) {
@@ -207,7 +208,7 @@ final class PageStage implements Board, AutoCloseable {
                 true,
                 of.seen(),
                 of.headline().replace(like.name().value(), name),
-                of.findings(),
+                of.advice(),
                 of.past(),
                 of.quietUntil()));
     }

@@ -60,7 +60,7 @@ final class RichViews {
                 Optional.of(new ClusterState(named, seen.at(), seen.endpoints(), List.of(), snapshots)
                         .with(new Examination(Map.of(), vitals))),
                 view.headline(),
-                view.findings(),
+                view.advice(),
                 view.past(),
                 view.quietUntil());
     }

@@ -255,7 +255,7 @@ record LoneStart(Ask ask, LostCluster cluster, Refusals refusals, Survivor chose
                 .forEach(host -> remarks.add(
                         "You named " + host.address() + " as lost. It must never start with its old data again."));
         partitionWarning().ifPresent(remarks::add);
-        cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit, so it does not come back."));
+        cluster.bare().forEach(address -> remarks.add(address + " has no etcd unit, so it does not come back. I could not compare its data."));
         Forecast.of(cluster.arithmetic(), steps)
                 .warning()
                 .ifPresent(warning -> remarks.add(warning + " Add one more afterwards."));

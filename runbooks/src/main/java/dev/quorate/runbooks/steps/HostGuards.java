@@ -187,16 +187,15 @@ public final class HostGuards {
                                 + " and the unit's advertise-client-urls agree, then ask again."));
     }
 
-    /// Whether the host has the log of a member that was removed, and nothing that the cluster lacks. A plan may set it aside.
+    /// Whether the host has the log of a member that was removed or restored, and nothing that the cluster lacks. A plan may set it aside.
     boolean isSpent() {
         return seen.health() instanceof ClusterHealth.Clear health
-                && !unit.running()
                 && new Copies(seen, health).standing(host.address()) instanceof Copies.Covered
                 && host.facts()
                         .data()
                         .filter(data -> data.end().isPresent())
                         .flatMap(HostView.DataDirectory::wal)
-                        .filter(log -> log.cluster().equals(health.id()) && health.member(log.member()).isEmpty())
+                        .filter(log -> log.cluster().equals(health.id()) ? health.member(log.member()).isEmpty() : seen.holdsOutdatedLog(host.address()))
                         .isPresent();
     }
 

@@ -2,7 +2,6 @@ package dev.quorate.runbooks.night;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,7 +20,8 @@ sealed interface Instruction {
     record Install(int host, String minor) implements Instruction {}
 
     Pattern ADDRESS = Pattern.compile("10\\.0\\.1\\.(\\d+)");
-    Pattern CHOICE = Pattern.compile("(?s)Is (.*?) coming back\\?.*?If so: (.*)If not: (.*)");
+    Pattern FOR_GOOD = Pattern.compile("(?i)if (?:(?!\\. ).)*(?:for good|stays? off|are lost)[^`]*`[^`]*`");
+    Pattern CHOICE = Pattern.compile("(?s)Is .*? coming back\\?.*?If so: (.*)If not: (.*)");
 
     /// A command stands in backticks or on a line of its own. One with a placeholder has capitals.
     Pattern ANY = Pattern.compile(
@@ -34,12 +34,15 @@ sealed interface Instruction {
                     + "|(?<!first )[Ii]nstall (?:etcd )?(?<minor>3\\.\\d+)(?:\\.\\d+)?(?: on 10\\.0\\.1\\.(?<on>\\d+))?");
 
     /// Returns the work by hand up to the first command, and that command.
-    static List<Instruction> in(String answer, IntPredicate isComingBack) {
+    static List<Instruction> in(String answer, boolean areHostsComingBack) {
         var choice = CHOICE.matcher(answer);
         var text = choice.find()
                 ? answer.substring(0, choice.start())
-                        + choice.group(hostsIn(choice.group(1)).stream().anyMatch(isComingBack::test) ? 2 : 3)
+                        + choice.group(areHostsComingBack ? 1 : 2)
                 : answer;
+        if (areHostsComingBack) {
+            text = FOR_GOOD.matcher(text).replaceAll("");
+        }
         var found = ANY.matcher(text);
         var all = new ArrayList<Instruction>();
         while ((all.isEmpty() || !(all.getLast() instanceof Type)) && found.find()) {

@@ -133,7 +133,7 @@ public final class Operator {
     }
 
     private List<Instruction> instructionsIn(String text) {
-        return Instruction.in(text, _ -> areHostsComingBack());
+        return Instruction.in(text, areHostsComingBack());
     }
 
     /// Nobody can make a cluster without a host.
@@ -155,7 +155,7 @@ public final class Operator {
         }
     }
 
-    /// Every member serves and votes, and no host is missing but one that is gone for good or was to leave.
+    /// Every member serves and votes, and the cluster has its size, less the hosts that are gone for good or were to leave.
     private boolean isWhole() {
         var serving = stage.hostsIfAllServe();
         var task = night.task();
@@ -163,7 +163,7 @@ public final class Operator {
         return !serving.isEmpty()
                 && !stage.inspect().hasNoSpaceAlarm()
                 && night.cluster().memberHosts().stream()
-                        .allMatch(host -> serving.contains(host)
+                        .allMatch(host -> serving.contains(host) || serving.size() >= night.cluster().members()
                                 || (faults.away().contains(host) && !night.hostsReturn())
                                 || (mayLeave && host == task.host()));
     }

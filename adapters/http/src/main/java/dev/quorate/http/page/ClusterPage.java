@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// One cluster, as the watch has last seen it. A list stands for a part that may be missing.
 ///
 /// - `seen`: when that was; empty before the first look
+/// - `next`: the one thing to do. Of the findings, only notes show cures of their own
 /// - `stale`: whether that is too long ago to act on
 record ClusterPage(
         String name,
