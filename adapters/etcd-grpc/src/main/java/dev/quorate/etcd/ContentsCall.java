@@ -1,6 +1,8 @@
 package dev.quorate.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.database.Bytes;
@@ -8,6 +10,7 @@ import dev.quorate.core.database.KeyUsage;
 import dev.quorate.core.port.Disk;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.grpc.Channel;
 import io.grpc.Deadline;
@@ -24,6 +27,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -32,6 +36,9 @@ import java.util.function.Function;
 final class ContentsCall {
     /// kube-apiserver writes the first before each compaction, whatever its prefix. The second is there from its start.
     private static final List<String> OF_KUBERNETES = List.of("compact_rev_key", "/registry/namespaces/default");
+
+    /// As both ends of a range it means all keys.
+    private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[] {0});
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final long PING_SECONDS = 20;
@@ -70,6 +77,45 @@ final class ContentsCall {
         } catch (StatusRuntimeException | Trust.Unusable _) {
             return Optional.empty();
         }
+    }
+
+    /// Counts only, so the member reads no value. Empty if it does not tell, as when the user may not read all keys.
+    Optional<KeyHistory> keyHistory(Url endpoint, LongSupplier compacted, Duration within) {
+        var deadline = Waits.deadline(within);
+        try {
+            return Optional.of(connected(endpoint, deadline, line -> {
+                var keys = KVGrpc.newBlockingStub(line).withDeadline(deadline);
+                var now = count(keys, 0);
+                return KeyHistory.read(
+                        new KeyCount(now.getHeader().getRevision(), now.getCount()),
+                        compacted.getAsLong(),
+                        revision -> countUnlessCompacted(keys, revision));
+            }));
+        } catch (StatusRuntimeException | Trust.Unusable _) {
+            return Optional.empty();
+        }
+    }
+
+    private static OptionalLong countUnlessCompacted(KVGrpc.KVBlockingStub keys, long revision) {
+        try {
+            return OptionalLong.of(count(keys, revision).getCount());
+        } catch (StatusRuntimeException e) {
+            if (Failure.of(e).says("has been compacted")) {
+                return OptionalLong.empty();
+            }
+            throw e;
+        }
+    }
+
+    /// Revision 0 is the present one.
+    private static RangeResponse count(KVGrpc.KVBlockingStub keys, long revision) {
+        return keys.range(RangeRequest.newBuilder()
+                .setKey(EVERYTHING)
+                .setRangeEnd(EVERYTHING)
+                .setRevision(revision)
+                .setSerializable(true)
+                .setCountOnly(true)
+                .build());
     }
 
     /// Reads one snapshot at a time, so that repeated questions cannot load the cluster.

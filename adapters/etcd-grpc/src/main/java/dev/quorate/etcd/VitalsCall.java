@@ -2,6 +2,7 @@ package dev.quorate.etcd;
 
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
@@ -21,7 +22,9 @@ record VitalsCall(
 
     Vitals at(Url endpoint, Set<Vitals.Part> parts, Duration within) {
         var deadline = Waits.deadline(within);
-        var metrics = begin(parts.contains(Vitals.Part.METRICS), () -> metrics(endpoint, within));
+        var counts = parts.contains(Vitals.Part.KEY_HISTORY);
+        var metrics = begin(counts || parts.contains(Vitals.Part.METRICS), () -> metrics(endpoint, within));
+        var keys = begin(counts, () -> contents.keyHistory(endpoint, () -> compacted(metrics, within), within));
         var denial = begin(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.denial(endpoint, within));
         var kubernetes = begin(parts.contains(Vitals.Part.KUBERNETES), () -> contents.hasKubernetes(endpoint, within));
         var usage = begin(
@@ -34,12 +37,24 @@ record VitalsCall(
             var probe = new PortProbe(endpoint, access.tunnel(), Waits.before(deadline, within.dividedBy(10)));
             return Optional.of(shakes ? probe.handshake(own) : probe.connection());
         });
+        var history = result(keys, deadline);
         return new Vitals(
                         own.credentials(),
                         result(port, deadline).orElseGet(Contact.Untried::new),
                         result(denial, deadline),
                         result(metrics, deadline).stream().toList())
-                .holding(new Contents(result(kubernetes, deadline), result(usage, deadline)));
+                .holding(new Contents(result(kubernetes, deadline), result(usage, deadline), history));
+    }
+
+    /// Without the metrics, the search finds the end of the history by reading beyond it.
+    private static long compacted(Future<Optional<Metrics>> metrics, Duration within) {
+        try {
+            return Waits.answer(metrics, Waits.deadline(within.dividedBy(2)))
+                    .flatMap(sample -> sample.of(Metric.COMPACTED))
+                    .orElse(0L);
+        } catch (StatusRuntimeException _) {
+            return 0;
+        }
     }
 
     /// etcd asks for no login here.

@@ -6,17 +6,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.quorate.core.cluster.Contents;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyFall;
+import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Outcome;
+import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +122,33 @@ final class SpaceCallsTest {
             assertThat(guest.call(new EtcdCall.Defragment(), endpoint, DEADLINE))
                     .isInstanceOf(Outcome.Refused.class);
         }
+    }
+
+    @Test
+    void the_history_shows_a_mass_deletion_to_root_until_it_is_compacted() {
+        IntStream.range(0, 30).forEach(number -> put("/app/many/" + number, 1));
+        RawGrpc.to(
+                endpoint,
+                channel -> KVGrpc.newBlockingStub(channel)
+                        .withDeadline(Waits.deadline(DEADLINE))
+                        .deleteRange(DeleteRangeRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("/app/many/"))
+                                .setRangeEnd(ByteString.copyFromUtf8("/app/many0"))
+                                .build()));
+        rewrite(3);
+        Users.require(endpoint);
+        var fall = Optional.of(new KeyFall(new KeyCount(32, 31), new KeyCount(33, 1)));
+
+        assertThat(contents(Vitals.Part.KEY_HISTORY).keys()).contains(new KeyHistory(new KeyCount(36, 2), 0, fall));
+        try (var guest = as(Users.GUEST)) {
+            assertThat(guest.vitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), DEADLINE).contents().keys())
+                    .isEmpty();
+        }
+        does(new EtcdCall.Compact(32));
+        assertThat(contents(Vitals.Part.KEY_HISTORY).keys()).contains(new KeyHistory(new KeyCount(36, 2), 32, fall));
+        does(new EtcdCall.Compact(33));
+        assertThat(contents(Vitals.Part.KEY_HISTORY).keys())
+                .contains(new KeyHistory(new KeyCount(36, 2), 33, Optional.empty()));
     }
 
     @Test

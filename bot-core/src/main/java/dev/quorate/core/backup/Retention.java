@@ -7,7 +7,6 @@ import dev.quorate.core.cluster.Snapshot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -18,9 +17,6 @@ import java.util.stream.Stream;
 /// A cluster that has lost its data is snapshotted like any other, and would push out the snapshots that matter. So
 /// the last one before a loss is held for good. A higher revision is not enough: the new data may overtake it.
 final class Retention {
-    /// Fewer keys than this come and go in a normal day.
-    private static final long FEW_KEYS = 20;
-
     /// The newest first.
     private final List<Snapshot> all;
 
@@ -61,22 +57,16 @@ final class Retention {
         if (isCorrupt(after) && !isCorrupt(before)) {
             return Optional.of("a CORRUPT alarm was raised");
         }
-        var had = keys(before).orElse(0);
-        var has = later.stream()
-                .flatMapToLong(one -> keys(one).stream())
-                .findFirst()
-                .orElse(had);
-        return had >= FEW_KEYS && has <= had / 10
-                ? Optional.of("the number of keys fell from " + had + " to " + has)
-                : Optional.empty();
+        return before.keyCount()
+                .flatMap(had -> later.stream()
+                        .flatMap(one -> one.keyCount().stream())
+                        .findFirst()
+                        .filter(had::isLostAt)
+                        .map(has -> "the number of keys fell from " + had.keys() + " to " + has.keys()));
     }
 
     private static boolean isCorrupt(Snapshot snapshot) {
         return snapshot.alarms().stream().anyMatch(alarm -> alarm.kind() == Alarm.Kind.CORRUPT);
-    }
-
-    private static OptionalLong keys(Snapshot snapshot) {
-        return snapshot.proof().map(Proof::keys).orElse(OptionalLong.empty());
     }
 
     /// Returns the scheduled snapshots beyond the newest `keep` that nothing needs. `inUse` has the paths that open

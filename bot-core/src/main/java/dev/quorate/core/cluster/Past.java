@@ -3,9 +3,10 @@ package dev.quorate.core.cluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// What the watch remembers of a cluster: each member's figures, and what changed. Both have the oldest first.
-public record Past(Map<Address, Course> members, List<Event> events) {
+public record Past(Map<Address, Course> members, List<Event> events, Optional<Deletion> deletion) {
 
     public static final Past NONE = new Past(Map.of(), List.of());
 
@@ -13,6 +14,13 @@ public record Past(Map<Address, Course> members, List<Event> events) {
         members = Map.copyOf(members);
         events = List.copyOf(events);
     }
+
+    public Past(Map<Address, Course> members, List<Event> events) {
+        this(members, events, Optional.empty());
+    }
+
+    /// The last time that most keys were gone from one reading to the next.
+    public record Deletion(Instant at, ClusterId cluster, KeyFall fall) {}
 
     /// `text` is a whole sentence.
     public record Event(Instant at, String text) {}

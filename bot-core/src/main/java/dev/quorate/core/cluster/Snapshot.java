@@ -60,6 +60,14 @@ public record Snapshot(
         return provenance.proof();
     }
 
+    /// Empty until a drill has counted the keys.
+    public Optional<KeyCount> keyCount() {
+        return proof().stream()
+                .flatMapToLong(proof -> proof.keys().stream())
+                .mapToObj(keys -> new KeyCount(revision, keys))
+                .findFirst();
+    }
+
     public boolean is(Proof.Kind kind) {
         return proof().filter(proof -> proof.kind() == kind).isPresent();
     }

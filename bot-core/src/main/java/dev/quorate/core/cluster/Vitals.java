@@ -33,7 +33,9 @@ public record Vitals(
         /// Whether Kubernetes keeps its data there.
         KUBERNETES,
         /// What fills the database. The member sends all of it for that.
-        USAGE
+        USAGE,
+        /// The number of keys, now and at some earlier revisions.
+        KEY_HISTORY
     }
 
     public enum Denial {

@@ -41,7 +41,7 @@ public final class Detectors {
     }
 
     private static List<Detector> ofTheCluster() {
-        return List.of(new Quota(), new Growth(), new KnownBugs(), new DamagedSnapshot());
+        return List.of(new DeletedKeys(), new Quota(), new Growth(), new KnownBugs(), new DamagedSnapshot());
     }
 
     private static List<Detector> ofHosts() {

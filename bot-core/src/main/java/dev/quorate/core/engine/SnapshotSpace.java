@@ -5,6 +5,7 @@ import dev.quorate.core.plan.Need;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Step;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Journal;
 
@@ -15,19 +16,43 @@ record SnapshotSpace(Disk disk) {
     /// Returns the plan, or a refusal if the snapshot would leave the record less than half the space that a run needs
     /// to start.
     Planned checked(Plan plan, ClusterState seen) {
-        var saves =
-                plan.steps().stream().anyMatch(step -> step.effects().needs().contains(new Need.OwnDisk()));
-        return saves ? fitting(plan, databaseBytes(seen)) : plan;
+        return plan.steps().stream().anyMatch(SnapshotSpace::saves) ? fitting(plan, databaseBytes(seen)) : plan;
     }
 
     private Planned fitting(Plan plan, long bytes) {
         try {
             var room = disk.room();
-            return room.freeBytes() - bytes >= room.neededBytes() / 2 ? plan : tooSmall(plan, room, bytes);
+            if (room.freeBytes() - bytes >= room.neededBytes() / 2) {
+                return plan;
+            }
+            return plan.makesItAnew() ? withoutSnapshot(plan) : tooSmall(plan, room, bytes);
         } catch (Journal.JournalException _) {
             // The check before the run itself reports this failure.
             return plan;
         }
+    }
+
+    /// A restore moves the present data aside on every host, so its snapshot is not the only way back.
+    private static Plan withoutSnapshot(Plan plan) {
+        return new Plan(
+                plan.title(),
+                plan.ask(),
+                plan.clusterId(),
+                plan.versions(),
+                plan.observedAt(),
+                plan.fingerprint(),
+                plan.start(),
+                plan.focus(),
+                plan.remarks().stream()
+                        .map(remark -> remark.startsWith(Plan.SAVES_FIRST)
+                                ? "WARNING: My own disk has no room for a snapshot of the present data, so I save none."
+                                : remark)
+                        .toList(),
+                plan.steps().stream().filter(step -> !saves(step)).toList());
+    }
+
+    private static boolean saves(Step step) {
+        return step.effects().needs().contains(new Need.OwnDisk());
     }
 
     private static Refusal tooSmall(Plan plan, Disk.Room room, long bytes) {

@@ -117,12 +117,14 @@ record StepAttempt(Plan plan, Mark mark) {
                 .map(unit -> Verdict.not(unit.name() + " is stopped"));
     }
 
-    /// A recovery may begin by stopping members that answer under another id than the one whose data it brings back.
+    /// A recovery or a restore may begin by stopping members that answer under another id than the one that it ends
+    /// with. The undo of a restore brings that id back.
     private boolean isApproved(ClusterId id) {
         return id.equals(plan.clusterId())
                 || (id.hex().equals(plan.fingerprint().facts().get("cluster"))
                         && plan.steps().subList(0, mark.step()).stream()
-                                .noneMatch(step -> step.effects().quorum() instanceof Change.StandAlone));
+                                .noneMatch(step -> step.effects().quorum() instanceof Change.StandAlone
+                                        || (plan.makesItAnew() && !mark.isBack() && step.effects().runsUnit())));
     }
 
     private Check proof() {

@@ -1,7 +1,6 @@
 package dev.quorate.core.layout;
 
 import dev.quorate.core.approval.Vote;
-import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.notice.Card;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.run.RunState;
@@ -114,7 +113,7 @@ record CardFacts(Card card) {
         return List.of(
                 new Row("Risk", Line.of(new Stakes(plan()).risk())),
                 new Row("Now", Line.of(Symbols.members(plan().start()))),
-                new Row("After", Line.of(Symbols.members(after(plan().steps().size())))));
+                new Row("After", Line.of(Symbols.members(plan().membersAfter(plan().steps().size())))));
     }
 
     private List<Row> underWay() {
@@ -213,7 +212,7 @@ record CardFacts(Card card) {
 
     /// Only the numbers of the last look are stored. Where they are as expected, the plan knows the members' order.
     private Optional<Row> members() {
-        var expected = after(card.verified());
+        var expected = plan().membersAfter(card.verified());
         return card.now()
                 .quorum()
                 .map(seen -> !card.mark().isBack() && seen.equals(expected.quorum())
@@ -258,14 +257,6 @@ record CardFacts(Card card) {
                                         .orElse("")));
             case Vote.No no -> new Row("Denied", who.andTime(no.at()).and(": \"" + no.reason() + "\""));
         };
-    }
-
-    private Arithmetic after(int steps) {
-        var members = plan().start();
-        for (var step : plan().steps().stream().limit(steps).toList()) {
-            members = members.after(step.action().change());
-        }
-        return members;
     }
 
     private Plan plan() {

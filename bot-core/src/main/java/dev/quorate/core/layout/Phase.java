@@ -25,6 +25,7 @@ public record Phase(String name, Optional<String> host, int first, int last) {
         DISARM("Disarm"),
         TAKE_OUT("Take out"),
         ALONE("Start alone"),
+        UPLOAD("Upload"),
         RESTORE("Restore"),
         JOIN("Join"),
         START("Start"),
@@ -53,6 +54,7 @@ public record Phase(String name, Optional<String> host, int first, int last) {
                 .toList();
         var aims = aims(labels);
         nameRestarts(plan, aims);
+        nameUploads(aims);
         var phases = new ArrayList<Phase>();
         var from = 0;
         for (var to = 1; to <= aims.size(); to++) {
@@ -94,6 +96,12 @@ public record Phase(String name, Optional<String> host, int first, int last) {
                 } while (!(steps.get(at++).after() instanceof RestartCheck.Steady));
             }
         }
+    }
+
+    /// A cluster that serves gets the snapshot before it is stopped.
+    private static void nameUploads(List<Aim> aims) {
+        aims.subList(0, Math.max(0, aims.indexOf(new Aim(Purpose.STOP))))
+                .replaceAll(aim -> aim.purpose() == Purpose.RESTORE ? new Aim(Purpose.UPLOAD) : aim);
     }
 
     private static List<Aim> aims(List<StepLabel> labels) {

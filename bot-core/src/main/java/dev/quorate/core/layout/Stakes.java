@@ -29,12 +29,20 @@ record Stakes(Plan plan) {
     /// Returns the data that the plan gives up, if any. `verb` is `will be` or `are`.
     Optional<String> loss(String verb) {
         if (plan.makesItAnew()) {
-            return Optional.of("All writes since the snapshot" + age() + " and any v2 data " + verb + " lost.");
+            return Optional.of("All writes since the snapshot" + age() + " and any v2 data " + verb + " lost."
+                    + plan.remarks().stream()
+                            .filter(remark -> remark.startsWith(Plan.REVISIONS))
+                            .map(" "::concat)
+                            .collect(Collectors.joining()));
         }
         return plan.actions(Action.StartAlone.class)
                 .findFirst()
                 .map(alone -> lossOfRecovery(alone.host().value(), verb))
-                .or(() -> lossOfOneCopy(verb));
+                .or(() -> lossOfOneCopy(verb))
+                .or(() -> plan.remarks().stream()
+                        .filter(remark -> remark.startsWith(Plan.DELETED_KEYS))
+                        .findFirst()
+                        .map(_ -> "Most keys were deleted lately. Their values in etcd's history " + verb + " lost."));
     }
 
     private String lossOfRecovery(String host, String verb) {
@@ -114,7 +122,7 @@ record Stakes(Plan plan) {
         if (plan.risk() != Risk.DISASTER || !plan.start().quorum().holds()) {
             return Optional.empty();
         }
-        // The forecast does not count these stops, so `outage` says nothing of them.
+        // The forecast counts these stops only for a restore, so `outage` says nothing of those of a recovery.
         return Optional.of("I stop the members that serve now."
                 + IntStream.rangeClosed(1, plan.steps().size())
                         .filter(number -> plan.step(number).action().change() instanceof Change.StandAlone)
@@ -170,7 +178,7 @@ record Stakes(Plan plan) {
     private Optional<String> window() {
         var forecast = plan.forecast();
         var fragile = forecast.rows().stream()
-                .filter(row -> !row.cannotBeSpared().isEmpty())
+                .filter(row -> !row.cannotBeSpared().isEmpty() && !isBeforeRestore(row.step()))
                 .toList();
         if (fragile.isEmpty()) {
             return Optional.empty();
@@ -185,8 +193,15 @@ record Stakes(Plan plan) {
                 + (hosts.size() > MOST_HOSTS ? "one more member" : listed(hosts, "or")) + " stops the cluster.");
     }
 
+    /// The plan stops those members anyway.
+    private boolean isBeforeRestore(int number) {
+        return plan.steps().stream()
+                .skip(number)
+                .anyMatch(step -> step.action().as(Action.RestoreData.class).isPresent());
+    }
+
     private static String when(Forecast forecast, int first, int last) {
-        var isNow = forecast.first().failureTolerance() == 0;
+        var isNow = first == 1 && forecast.first().failureTolerance() == 0;
         if (forecast.last().failureTolerance() == 0) {
             return isNow ? "Now and afterwards" : "From step " + first + " on, and afterwards";
         }

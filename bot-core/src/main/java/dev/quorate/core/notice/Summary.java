@@ -71,10 +71,7 @@ public final class Summary {
 
     /// Asks for an update of `endpoints`: they decide who counts when no member answers, and only a person edits them.
     private static String endpoints(Plan plan) {
-        var end = plan.start();
-        for (var step : plan.steps()) {
-            end = end.after(step.action().change());
-        }
+        var end = plan.membersAfter(plan.steps().size());
         return hosts(end).equals(hosts(plan.start()))
                 ? ""
                 : " Set `endpoints` in my configuration to these hosts: " + String.join(", ", hosts(end)) + ".";

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.AsideCopy;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.port.HostReader;
@@ -16,9 +17,12 @@ import java.util.stream.Stream;
 public record AsideCopies(HostReader hosts) {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-    /// Only without a quorum: plans for a cluster that serves do not choose among copies.
+    /// Only without a quorum, or if the cluster has lost data. Otherwise it has more than any of these copies.
     public ClusterState in(ClusterState seen) throws InterruptedException {
-        return seen.health() instanceof ClusterHealth.NoQuorum
+        var isNeeded = seen.health() instanceof ClusterHealth.Clear health
+                ? new Copies(seen, health).lost().isPresent()
+                : seen.health() instanceof ClusterHealth.NoQuorum;
+        return isNeeded
                 ? seen.beside(BatchRunner.each(seen.hosts(), host -> on(host, seen.aside())).stream()
                         .flatMap(List::stream)
                         .toList())

@@ -29,6 +29,8 @@ import java.util.concurrent.Executors;
 public record DatabaseLook(ClusterReader cluster) {
     private static final Duration METRICS = Duration.ofSeconds(2);
 
+    private static final Duration COUNTING = Duration.ofSeconds(3);
+
     /// Somebody who asks what fills the database waits for a snapshot of any size.
     private static final Duration FOR_AN_ANSWER = Duration.ofMinutes(20);
 
@@ -67,6 +69,17 @@ public record DatabaseLook(ClusterReader cluster) {
         return source(sampled).map(one -> withUsage(one, FOR_AN_ANSWER)).orElse(sampled);
     }
 
+    /// Adds what the history of one member shows of the number of keys. Prefers a follower, because counting is work.
+    public ClusterState withKeyHistory(ClusterState seen) {
+        return seen.answered().stream()
+                .filter(view -> view.reading() instanceof EndpointView.Current
+                        && view.status().version().generation() == Generation.V3)
+                .min(Comparator.comparing(
+                        view -> view.status().memberId().equals(view.status().leader())))
+                .map(view -> with(seen, view.endpoint(), Vitals.Part.KEY_HISTORY, COUNTING))
+                .orElse(seen);
+    }
+
     ClusterState sampled(ClusterState seen) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var asked = seen.endpoints().stream()
@@ -86,7 +99,7 @@ public record DatabaseLook(ClusterReader cluster) {
                 .map(known -> known.clientPort() instanceof Contact.Untried ? known.completedBy(fresh) : known)
                 .orElse(fresh)
                 .sampled(samples)
-                .holding(fresh.contents());
+                .holding(contents(url, seen).completedBy(fresh.contents()));
     }
 
     private List<Metrics> elsewhere(Url endpoint, ClusterState seen) {
@@ -111,18 +124,25 @@ public record DatabaseLook(ClusterReader cluster) {
     }
 
     private ClusterState withUsage(MemberDatabase source, Duration deadline) {
-        var usage = cluster.etcd()
-                .vitals(source.endpoint(), Set.of(Vitals.Part.USAGE), deadline)
-                .contents()
-                .usage();
-        var known = source.seen().exam().of(source.endpoint()).orElse(Vitals.NONE);
-        var contents = new Contents(known.contents().kubernetes(), usage);
-        return with(source.seen(), List.of(Map.entry(source.endpoint(), known.holding(contents))));
+        return with(source.seen(), source.endpoint(), Vitals.Part.USAGE, deadline);
+    }
+
+    private ClusterState with(ClusterState seen, Url endpoint, Vitals.Part part, Duration deadline) {
+        var read = cluster.etcd().vitals(endpoint, Set.of(part), deadline).contents();
+        var known = seen.exam().of(endpoint).orElse(Vitals.NONE);
+        return read.equals(Contents.UNKNOWN)
+                ? seen
+                : with(seen, List.of(Map.entry(endpoint, known.holding(known.contents().completedBy(read)))));
+    }
+
+    private static Contents contents(Url endpoint, ClusterState seen) {
+        return seen.exam().of(endpoint).map(Vitals::contents).orElse(Contents.UNKNOWN);
     }
 
     private static ClusterState with(ClusterState seen, List<Map.Entry<Url, Vitals>> read) {
         var all = new HashMap<>(seen.exam().endpoints());
         read.forEach(one -> all.put(one.getKey(), one.getValue()));
-        return seen.with(new Examination(seen.exam().hosts(), all, seen.exam().runs()));
+        return seen.with(new Examination(
+                seen.exam().hosts(), all, seen.exam().runs(), seen.exam().past()));
     }
 }

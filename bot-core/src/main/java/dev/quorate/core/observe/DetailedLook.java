@@ -61,6 +61,9 @@ public record DetailedLook(ClusterReader cluster, Clock clock) {
         if (wanted.contains(Detail.DATABASES)) {
             closer = new DatabaseLook(cluster).sampled(closer);
         }
+        if (wanted.contains(Detail.KEY_HISTORY) || wanted.contains(Detail.VITALS)) {
+            closer = new DatabaseLook(cluster).withKeyHistory(closer);
+        }
         if (wanted.contains(Detail.WRITES)) {
             closer = writes.orElseThrow(() -> new IllegalArgumentException("only a step may try a write"))
                     .in(closer);

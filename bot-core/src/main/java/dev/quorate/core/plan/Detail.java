@@ -14,6 +14,9 @@ public enum Detail {
     DATABASES,
     /// DATABASES, and what fills the database. One member sends a snapshot for that.
     USAGE,
+    /// Whether most keys were deleted lately. One member counts its keys at up to a dozen revisions, and at more if it
+    /// finds a fall.
+    KEY_HISTORY,
     /// What explains a member that is down: its log, its host's disk and memory, certificates, the peer ports.
     CAUSES,
     /// The certificates of every member and of the bot: from the files, and else from the ports. etcd logs each visit
@@ -24,6 +27,6 @@ public enum Detail {
     /// NEXT_START for somebody who is about to stop a member. It waits longer, may start a container to try an image,
     /// and reads the databases if an upgrade depends on them.
     RESTART,
-    /// CAUSES for every member, and a first sample of each one's metrics.
+    /// CAUSES for every member, a first sample of each one's metrics, and KEY_HISTORY.
     VITALS
 }

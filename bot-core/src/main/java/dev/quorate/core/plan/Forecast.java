@@ -1,6 +1,8 @@
 package dev.quorate.core.plan;
 
 import dev.quorate.core.cluster.Arithmetic;
+import dev.quorate.core.cluster.Change;
+import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Quorum;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +30,35 @@ public record Forecast(List<Row> rows) {
         var now = start;
         for (var number = 1; number <= steps.size(); number++) {
             var change = steps.get(number - 1).action().change();
-            var next = now.after(change);
-            var during = now.during(change);
+            var next = after(now, steps.get(number - 1), steps);
+            var during = change instanceof Change.None ? next.quorum() : now.during(change);
             rows.add(new Row(number, now.quorum(), during, next.quorum(), fragile(now, next)));
             now = next;
         }
         return new Forecast(rows);
+    }
+
+    /// A restore asks no guard, so its steps name no change of the quorum. They still stop the members, and replace
+    /// them with the founders of the new cluster.
+    static Arithmetic after(Arithmetic now, Step step, List<Step> all) {
+        var restores = all.stream()
+                .flatMap(one -> one.action().as(Action.RestoreData.class).stream())
+                .toList();
+        var effects = step.effects();
+        if (restores.contains(step.action())) {
+            return new Arithmetic(restores.stream()
+                    .map(made -> new Arithmetic.Seat(MemberId.NOBODY, made.peerUrl(), made.peerUrl().host(), true, false))
+                    .toList());
+        }
+        var stops = effects.stops() || effects.etcd() instanceof Effects.Lifecycle.LeftToKubelet;
+        return restores.stream()
+                .filter(made -> stops && effects.host().equals(Optional.of(made.host())))
+                .flatMap(made -> now.seats().stream()
+                        .filter(seat -> seat.peerUrl().equals(made.peerUrl())
+                                || seat.peerUrl().address().equals(made.host())))
+                .findFirst()
+                .map(seat -> now.after(new Change.Stop(seat.id())))
+                .orElseGet(() -> now.after(effects.quorum()));
     }
 
     private static List<String> fragile(Arithmetic before, Arithmetic after) {

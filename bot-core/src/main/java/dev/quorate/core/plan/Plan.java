@@ -50,6 +50,15 @@ public record Plan(
     /// A remark that begins like this announces that the cluster's version changes for good.
     public static final String FINAL_UPGRADE = "WARNING: This plan ends an upgrade. ";
 
+    /// A remark that begins like this compares a cluster that serves with the snapshot, and is shown with the loss.
+    public static final String REVISIONS = "The cluster was at revision ";
+
+    /// A remark that begins like this is about a snapshot that the plan can do without.
+    public static final String SAVES_FIRST = "I save a snapshot of the present data first. ";
+
+    /// A remark that begins like this is about deleted keys that a compaction destroys, and is shown as the loss.
+    public static final String DELETED_KEYS = "WARNING: This plan destroys deleted keys. ";
+
     public Plan {
         remarks = List.copyOf(remarks);
         focus = List.copyOf(focus);
@@ -116,6 +125,15 @@ public record Plan(
 
     public Forecast forecast() {
         return Forecast.of(start, steps);
+    }
+
+    /// Returns who votes and who is healthy once this many steps are done.
+    public Arithmetic membersAfter(int done) {
+        var members = start;
+        for (var step : steps.stream().limit(done).toList()) {
+            members = Forecast.after(members, step, steps);
+        }
+        return members;
     }
 
     /// The canonical text: everything that runs and everything it was made from.

@@ -15,9 +15,18 @@ final class SimulatedChange {
 
     final long revision;
     final LogEntry entry;
+
+    /// How many keys there are after it.
+    final long keys;
+
     private final @Nullable SimulatedChange previous;
 
     SimulatedChange(@Nullable SimulatedChange previous, long revision, LogEntry entry) {
+        this(previous, revision, entry, previous == null ? 0 : previous.keys + 1);
+    }
+
+    private SimulatedChange(@Nullable SimulatedChange previous, long revision, LogEntry entry, long keys) {
+        this.keys = keys;
         this.previous = previous;
         this.revision = revision;
         this.entry = entry;
@@ -43,7 +52,12 @@ final class SimulatedChange {
 
     /// The same change, as a snapshot has it.
     SimulatedChange withoutEntry() {
-        return new SimulatedChange(previous, revision, new LogEntry(0, 0, number()));
+        return new SimulatedChange(previous, revision, new LogEntry(0, 0, number()), keys);
+    }
+
+    /// The same change, as one that deletes keys until so many are left.
+    SimulatedChange leaving(long left) {
+        return new SimulatedChange(previous, revision, entry, left);
     }
 
     StoredChange stored() {

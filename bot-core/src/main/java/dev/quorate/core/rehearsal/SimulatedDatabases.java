@@ -3,6 +3,8 @@ package dev.quorate.core.rehearsal;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyHistory;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.port.Clock;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// The members' database files: what fills them, and how compacting and defragmenting change that. As in etcd, a
@@ -45,6 +48,17 @@ public final class SimulatedDatabases {
             quota = quotaBytes;
             world.endpoints().forEach(url -> resize(url.address(), live + history + freeBytes));
             raiseIfFull();
+        }
+    }
+
+    /// A client deletes keys with one request, until so many are left.
+    public void deleteKeys(long left) {
+        synchronized (lock) {
+            world.leader()
+                    .ifPresent(leader -> world.raft.commit(leader, data -> {
+                        data.append(world.raft.nextNumber(), clock.now());
+                        data.newest = data.newest.leaving(left);
+                    }));
         }
     }
 
@@ -103,7 +117,13 @@ public final class SimulatedDatabases {
         return new Contents(
                 Optional.of(kubernetes).filter(_ -> parts.contains(Vitals.Part.KUBERNETES)),
                 Optional.<Usage>of(new Usage.Read(fileBytes(host), fileBytes(host) - usedBytes(), List.of(keys)))
-                        .filter(_ -> parts.contains(Vitals.Part.USAGE)));
+                        .filter(_ -> parts.contains(Vitals.Part.USAGE)),
+                dataOn(host)
+                        .filter(_ -> parts.contains(Vitals.Part.KEY_HISTORY))
+                        .map(data -> KeyHistory.read(
+                                new KeyCount(data.revision, data.newest.keys),
+                                data.compacted,
+                                revision -> OptionalLong.of(data.newest.at(revision).keys))));
     }
 
     Outcome compact(SimulatedMember via, long revision) {

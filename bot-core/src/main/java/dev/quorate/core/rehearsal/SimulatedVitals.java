@@ -56,7 +56,7 @@ final class SimulatedVitals {
                         Metric.REVISION,
                         revision,
                         Metric.KEYS,
-                        revision - 1,
+                        data.newest.keys,
                         Metric.LEADER_CHANGES,
                         1L,
                         Metric.OPEN_FILES,
@@ -66,6 +66,9 @@ final class SimulatedVitals {
                 .forEach((metric, value) -> values.put(
                         new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double) value));
         values.put(new Metrics.Series(Metric.WAL_FSYNC, MemberId.NOBODY, 0.004), (double) entries);
+        values.put(
+                new Metrics.Series(Metric.COMPACTED, MemberId.NOBODY, Double.POSITIVE_INFINITY),
+                (double) data.compacted);
         data.clusterVersion.ifPresent(version -> values.put(
                 new Metrics.Series(Metric.CLUSTER_VERSION, MemberId.NOBODY, Double.POSITIVE_INFINITY),
                 (double) version.minor()));

@@ -40,9 +40,12 @@ public final class Absence {
                         .anyMatch(start -> member.hasPeerUrl(start.peerUrl()));
     }
 
+    /// A snapshot proves none: the plan may have stopped the cluster since.
     private static boolean hadQuorum(Progress run) {
         return !Fingerprint.NO_QUORUM.equals(run.baseline().facts().get("cluster"))
-                || proven(run).anyMatch(step -> step.after() instanceof ClusterCheck);
+                || proven(run)
+                        .map(Step::after)
+                        .anyMatch(check -> check instanceof ClusterCheck && !(check instanceof ClusterCheck.SnapshotSince));
     }
 
     private static Stream<Step> proven(Progress run) {

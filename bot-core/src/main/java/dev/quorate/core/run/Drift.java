@@ -13,6 +13,7 @@ import dev.quorate.core.plan.Risk;
 import dev.quorate.core.plan.Step;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 /// - members that this plan removes or adds, and the exit of etcd on a removed member
 /// - a new leader (the guard checks that before each step), and a voter that recovered and shows its version again
 /// - if there was no quorum, all facts about members once a step has started one
+/// - all facts about members while a plan stops a cluster that served
 /// - the quorum that a lone etcd 2 voter loses when a step adds a second voter
 public final class Drift {
     private Drift() {}
@@ -97,7 +99,7 @@ public final class Drift {
         var reborn = mayHaveRegainedQuorum(plan, begun, baseline)
                 || isStalled(plan, begun, now)
                 || isWholeAgain(plan, begun, baseline, now)
-                || isGivenUp(plan, begun, baseline);
+                || isGivenUp(plan, begun, baseline, now);
         return differences.stream()
                 .filter(difference -> !(reborn && isAboutMembers(difference)))
                 .filter(difference -> !(difference.kind().equals("run") && leaving.contains(difference.subject())))
@@ -210,15 +212,22 @@ public final class Drift {
                                         && step.effects().quorum() instanceof Change.AddVoter));
     }
 
-    /// A healthy majority that has lost its data is stopped on purpose, so that a member that still has it can carry
-    /// on alone.
-    private static boolean isGivenUp(Plan plan, int begun, Fingerprint baseline) {
-        return !isLost(baseline)
-                && plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone)
+    /// A healthy majority is stopped on purpose: for a member that has the data which it lacks, or for a restore. The
+    /// restore was approved for a cluster that serves, so a quorum that comes and goes meanwhile changes nothing.
+    private static boolean isGivenUp(Plan plan, int begun, Fingerprint baseline, Fingerprint now) {
+        var isMeant = plan.makesItAnew()
+                ? !isLost(plan.fingerprint()) && (isLost(now) || isSameCluster(plan.fingerprint(), now))
+                : !isLost(baseline)
+                        && plan.steps().stream().anyMatch(step -> step.effects().quorum() instanceof Change.StandAlone);
+        return isMeant
                 && effects(plan, begun)
                         .anyMatch(
                                 effects -> effects.stops() || effects.etcd() instanceof Effects.Lifecycle.LeftToKubelet)
                 && effects(plan, begun).noneMatch(effects -> effects.starts().isPresent());
+    }
+
+    private static boolean isSameCluster(Fingerprint one, Fingerprint other) {
+        return Objects.equals(one.facts().get("cluster"), other.facts().get("cluster"));
     }
 
     private static boolean isAboutMembers(Fingerprint.Difference difference) {

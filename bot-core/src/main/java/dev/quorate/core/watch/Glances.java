@@ -6,12 +6,16 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Examination;
 import dev.quorate.core.cluster.Generation;
+import dev.quorate.core.cluster.KeyFall;
+import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.OpenRun;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Vitals;
 import dev.quorate.core.detect.Findings;
 import dev.quorate.core.observe.ClusterReader;
+import dev.quorate.core.observe.DatabaseLook;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.plan.Detail;
@@ -98,8 +102,19 @@ final class Glances {
                 .with(new Examination(Map.of(), vitals, runs));
         history.note(read, sampled);
         history.noteLeaderAndAlarms(read);
+        if (sampled) {
+            history.noteKeys(read).ifPresent(fall -> noteDeletion(read, fall));
+        }
         var seen = around.remembering().apply(read);
         return new Sight(seen, Findings.in(seen.with(seen.exam().after(history.past()))), signs, defragmenting(seen));
+    }
+
+    /// Only the history has the exact revision, and a compaction may come at any moment.
+    private void noteDeletion(ClusterState seen, KeyFall byMetrics) {
+        KeyLoss.history(new DatabaseLook(cluster).withKeyHistory(seen))
+                .flatMap(KeyHistory::fall)
+                .or(() -> Optional.of(byMetrics).filter(fall -> fall.before().isLostAt(fall.after())))
+                .ifPresent(fall -> history.noteDeletion(seen.at(), fall));
     }
 
     /// Who repeats `etcdctl defrag` after its timeout queues a second one, and the end of the first clears etcd's flag.

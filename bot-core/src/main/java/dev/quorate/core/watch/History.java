@@ -3,8 +3,13 @@ package dev.quorate.core.watch;
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyFall;
+import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Metric;
 import dev.quorate.core.cluster.Metrics;
@@ -41,6 +46,10 @@ final class History {
     private Optional<String> leader = Optional.empty();
     private List<Alarm.Kind> alarms = List.of();
     private boolean lostQuorum;
+    private Optional<Counted> counted = Optional.empty();
+    private Optional<Past.Deletion> deletion = Optional.empty();
+
+    private record Counted(ClusterId cluster, KeyCount count) {}
 
     History(UnaryOperator<Url> dialed) {
         this.dialed = dialed;
@@ -63,7 +72,7 @@ final class History {
     synchronized Past past() {
         var members = new HashMap<Address, Past.Course>();
         tracks.values().forEach(track -> members.put(track.host, new Past.Course(track.recent, track.sizes)));
-        return new Past(members, events);
+        return new Past(members, events, deletion);
     }
 
     /// `sampled`: the look's metrics are new.
@@ -189,6 +198,26 @@ final class History {
                 .filter(kind -> !alarms.contains(kind))
                 .forEach(kind -> add(seen.at(), "The alarm " + kind + " was up."));
         alarms = raised;
+    }
+
+    /// Returns the fall, if the look's new metrics show that most keys are gone since the last ones.
+    synchronized Optional<KeyFall> noteKeys(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear clear)) {
+            return Optional.empty();
+        }
+        var before = counted.filter(then -> then.cluster().equals(clear.id())).map(Counted::count);
+        var now = KeyLoss.history(seen).map(KeyHistory::now);
+        now.ifPresent(count -> {
+            counted = Optional.of(new Counted(clear.id(), count));
+            deletion = deletion.filter(then -> then.fall().before().isHalvedAt(count));
+        });
+        return before.flatMap(had -> now.filter(has -> had.isHalvedAt(has) && has.revision() > had.revision())
+                .map(has -> new KeyFall(had, has)));
+    }
+
+    synchronized void noteDeletion(Instant at, KeyFall fall) {
+        deletion = counted.map(now -> new Past.Deletion(at, now.cluster(), fall));
+        add(at, "The number of keys fell from " + fall.before().keys() + " to " + fall.after().keys() + ".");
     }
 
     private void add(Instant at, String text) {

@@ -28,7 +28,7 @@ public final class FreeSpace implements Runbook {
 
     @Override
     public Set<Detail> details() {
-        return Set.of(Detail.USAGE);
+        return Set.of(Detail.USAGE, Detail.KEY_HISTORY);
     }
 
     @Override

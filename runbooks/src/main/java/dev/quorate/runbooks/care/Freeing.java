@@ -3,6 +3,7 @@ package dev.quorate.runbooks.care;
 import dev.quorate.core.cluster.Amounts;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.MemberDatabase;
 import dev.quorate.core.cluster.Usage;
 import dev.quorate.core.detect.Refilling;
@@ -149,6 +150,7 @@ final class Freeing {
             remarks.add(Plan.CAUSE + "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
         }
         if (compacts) {
+            KeyLoss.in(now.seen()).filter(KeyLoss::isInHistory).map(Freeing::destroying).ifPresent(remarks::add);
             remarks.add(
                     "WARNING: The history before revision " + health.revision() + " is dropped. A client that watches"
                             + " or reads from an older revision has to start over."
@@ -160,6 +162,17 @@ final class Freeing {
         remarks.addAll(pauses.remarks());
         remarks.addAll(pauses.leftOut());
         return remarks;
+    }
+
+    /// No refusal, because deleting keys and then compacting is how a full database is emptied.
+    private static String destroying(KeyLoss loss) {
+        return Plan.DELETED_KEYS + (loss.before().keys() - loss.history().now().keys())
+                + " keys that were deleted after revision " + loss.before().revision()
+                + " can still be read from etcd's history, and not after this plan. "
+                + loss.snapshot()
+                        .map(snapshot -> "The last snapshot before that has revision " + snapshot.revision() + ".")
+                        .orElse("I have no snapshot from before that.")
+                + " If the deletion was a mistake, deny this plan and ask " + BotCommand.DIAGNOSE + ".";
     }
 
     private List<Step> steps(Pauses pauses) {

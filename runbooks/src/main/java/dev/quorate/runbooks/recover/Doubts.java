@@ -1,11 +1,18 @@
 package dev.quorate.runbooks.recover;
 
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.KeyLoss;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// What somebody must know about a snapshot before it is restored, by a plan or by hand.
 record Doubts(Snapshot snapshot, ClusterState seen) {
@@ -30,6 +37,29 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                                 + one.age(seen.at()) + " old). Between the two, " + why + "."))
                 .findFirst()
                 .ifPresent(doubts::add);
+        var loss = KeyLoss.in(seen);
+        loss.filter(lost -> lost.isBefore(snapshot))
+                .ifPresent(lost -> doubts.add("WARNING: This snapshot was saved after the keys were deleted, so it does"
+                        + " not bring them back."
+                        + lost.snapshot()
+                                .map(earlier -> " " + BotCommand.restore(earlier) + " does.")
+                                .orElse("")));
+        doubts.addAll(new KeptCopies(rivals(loss)).warnings(Copy.of(snapshot, seen.lineage())));
         return doubts;
+    }
+
+    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, and the last
+    /// sighting of a cluster that still has all of it.
+    private ClusterState rivals(Optional<KeyLoss> loss) {
+        var snapshots = seen.snapshots().stream()
+                .filter(one -> loss.filter(lost -> lost.isBefore(one)).isEmpty())
+                .toList();
+        var before = seen.health() instanceof ClusterHealth.Clear health
+                ? new Copies(seen, health).lost()
+                : seen.before();
+        return new ClusterState(seen.name(), seen.at(), seen.endpoints(), seen.hosts(), snapshots)
+                .with(before)
+                .with(seen.lineage())
+                .beside(seen.aside());
     }
 }

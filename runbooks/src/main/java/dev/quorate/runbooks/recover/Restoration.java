@@ -6,7 +6,7 @@ import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.Genesis;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Version;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /// The restore plan: stop all hosts, set their data aside, restore the snapshot on each, and start all together. No
 /// boot starts etcd meanwhile: on empty data directories it would bootstrap an empty cluster and serve it. A
 /// fresh token gives the new cluster a different id, which is known in advance, so no old member that comes back can
-/// talk to it.
+/// talk to it. A cluster that serves gets the snapshot's file before it is stopped, which keeps the outage short.
 record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot snapshot) {
     Planned plan() {
         var places = cluster.places();
@@ -83,12 +83,19 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
 
     private Plan plan(List<EtcdHost> places, Genesis genesis) {
         var steps = new ArrayList<Step>();
-        places.stream()
+        serving().ifPresent(now -> {
+            steps.add(now.backup(ask));
+            places.forEach(place -> steps.add(send(place, new Check.Anything())));
+        });
+        var stopping = serving().map(ServingCluster::inOrderOfStopping).orElse(places);
+        stopping.stream()
                 .filter(place -> place.unit().startsAtBoot())
                 .forEach(place -> steps.add(HostSteps.disable(place, Risk.DISASTER)));
-        places.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
+        stopping.forEach(place -> steps.add(HostSteps.fence(place, Risk.DISASTER, new Check.Anything())));
         places.forEach(place -> steps.add(HostSteps.setAside(place, suffix(), Risk.DISASTER)));
-        places.forEach(place -> steps.add(send(place)));
+        if (serving().isEmpty()) {
+            places.forEach(place -> steps.add(send(place, new HostCheck.NoData(place.address(), place.data()))));
+        }
         places.forEach(place -> steps.add(restore(place, log(place, genesis))));
         places.forEach(place -> steps.add(HostSteps.unmaskUnchanged(place, holds(place, genesis), Risk.DISASTER)));
         steps.addAll(starts(places, genesis));
@@ -140,13 +147,13 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         });
     }
 
-    private Step send(EtcdHost place) {
+    private Step send(EtcdHost place, Check before) {
         var at = place.address();
         return new Step(
                 "Send the snapshot to " + at,
                 Risk.DISASTER,
                 at.value(),
-                new HostCheck.NoData(at, place.data()),
+                before,
                 new Action.SendSnapshot(at, snapshot.path(), snapshot.sha256(), place.data(), snapshotName()),
                 new HostCheck.DataEntry(at, place.data(), snapshotName()),
                 new Undo.NotNeeded(),
@@ -260,13 +267,13 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         var remarks = new ArrayList<String>();
         remarks.add("All writes since the snapshot will be lost, and so will all v2 data. The snapshot is "
                 + age.toMinutes() + " min old, revision " + snapshot.revision() + ".");
+        serving().ifPresent(now -> remarks.addAll(now.remarks(snapshot)));
         remarks.add("The cluster gets new member ids and the new cluster id " + genesis.clusterId()
                 + ". You need not change `cluster-id` in my configuration.");
-        remarks.addAll(new Doubts(snapshot, cluster.seen()).remarks());
         remarks.addAll(jump().remarks());
         alarms(places).forEach(remarks::add);
         cluster.survivors().stream()
-                .filter(one -> !one.isEmpty())
+                .filter(one -> !one.isEmpty() && serving().isEmpty())
                 .map(this::givenUp)
                 .forEach(remarks::add);
         places.stream()
@@ -274,8 +281,7 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
                 .forEach(place -> remarks.add("WARNING: " + place.unit().name() + " on " + place.address() + " is "
                         + place.unit().enablement()
                         + ", so I cannot disable it. Do not reboot that host during the run."));
-        remarks.addAll(new KeptCopies(cluster.seen())
-                .warnings(Copy.of(snapshot, cluster.seen().lineage())));
+        remarks.addAll(new Doubts(snapshot, cluster.seen()).remarks());
         remarks.addAll(new LostHosts(ask, cluster, refusals).remarks());
         remarks.addAll(cluster.remarks());
         remarks.addAll(HostWarnings.of(cluster.seen()));
@@ -327,8 +333,19 @@ record Restoration(Ask ask, LostCluster cluster, Refusals refusals, Snapshot sna
         return jump().by();
     }
 
+    private Optional<ServingCluster> serving() {
+        return ServingCluster.of(cluster);
+    }
+
+    /// The id that serves is the one that is replaced, even if it is an earlier one or not on record yet.
     private String token() {
-        return cluster.seen().lineage().token(suffix());
+        var lineage = cluster.seen().lineage();
+        return serving()
+                .map(now -> now.health().id())
+                .filter(lineage::accepts)
+                .map(Lineage::of)
+                .orElse(lineage)
+                .token(suffix());
     }
 
     /// Returns the suffix of the files that are set aside and sent. It is unique per plan.

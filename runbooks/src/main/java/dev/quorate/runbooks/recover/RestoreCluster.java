@@ -1,15 +1,12 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.Copies;
-import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.Generation;
-import dev.quorate.core.cluster.KeptCopies;
 import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
@@ -17,16 +14,12 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.Plans;
 import dev.quorate.runbooks.steps.Refusals;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/// Makes a new cluster on the old hosts from a snapshot, for when no data directory
-/// is usable. What was written after the snapshot is lost, and so is all v2 data.
+/// Makes a new cluster on the old hosts from a snapshot, for when no data directory is usable or the data is wrong.
+/// What was written after the snapshot is lost, and so is all v2 data. A cluster that serves is stopped for it.
 public final class RestoreCluster implements Runbook {
-    private static final String ANYWAY = "To restore a snapshot anyway, stop etcd on every member. That is an outage,"
-            + " but deletes nothing. Then ask again. The restore moves the current data aside.";
-
     @Override
     public String name() {
         return "restore-cluster";
@@ -43,76 +36,21 @@ public final class RestoreCluster implements Runbook {
     }
 
     @Override
+    public Set<Detail> details() {
+        return Set.of(Detail.RESTART, Detail.KEY_HISTORY);
+    }
+
+    @Override
     public Planned plan(Ask ask, ClusterState seen) {
-        return Plans.reviewed(seen, byHealth(ask, seen));
-    }
-
-    private static Planned byHealth(Ask ask, ClusterState seen) {
         var refusals = new Refusals("I did not plan to restore " + ask.cluster() + ".");
-        return switch (seen.health()) {
-            case ClusterHealth.Blind _ -> refusals.unclear(seen);
-            case ClusterHealth.Clear health
-            when !new KeptCopies(seen).snapshotsAheadOf(Copy.of(health, seen)).isEmpty() ->
-                servesLess(new Copies(seen, health), refusals);
-            case ClusterHealth.Clear health
-            when !new Copies(seen, health).unique().isEmpty() -> lacksData(new Copies(seen, health), refusals);
-            case ClusterHealth.Clear health
-            when new Copies(seen, health).lost().isPresent() && seen.snapshot().isPresent() ->
-                hasLostData(new Copies(seen, health), refusals);
-            case ClusterHealth.Clear _
-            when lossAfter(ask, seen).isPresent() ->
-                refusals.no(
-                        "The cluster has a quorum. After that snapshot "
-                                + lossAfter(ask, seen).orElseThrow()
-                                + ". A restore would lose all writes since the snapshot.",
-                        ANYWAY);
-            case ClusterHealth.Clear health ->
-                refusals.no(
-                        "The cluster has not lost its quorum: "
-                                + health.quorum().tally() + ". A restore would lose all writes since the snapshot.",
-                        "Ask `health` to see which member is down, and what to do about it.");
-            case ClusterHealth.NoQuorum _ -> planFor(ask, new LostCluster(seen), refusals);
-        };
-    }
-
-    /// The members are healthy and hold less than a snapshot, as when all of them came back with empty disks.
-    private static Refusal servesLess(Copies copies, Refusals refusals) {
-        var revision = copies.cluster().revision();
-        var furthest = new KeptCopies(copies.seen())
-                .snapshotsAheadOf(Copy.of(copies.cluster(), copies.seen()))
-                .getFirst();
-        return refusals.no(
-                "The cluster has a quorum and serves revision " + revision + "; the snapshot of "
-                        + copies.time(furthest.at()) + " has revision " + furthest.revision() + ".",
-                copies.unique().stream()
-                        .findFirst()
-                        .map(host -> "First ask " + BotCommand.recover(host) + ": " + copies.words(host) + ".")
-                        .orElse("If it has lost its data, stop etcd on every member. That is an outage, but deletes"
-                                + " nothing. Then ask " + BotCommand.restore(furthest)
-                                + ". The restore moves the current data aside."));
-    }
-
-    private static Refusal lacksData(Copies copies, Refusals refusals) {
-        var host = copies.unique().getFirst();
-        return refusals.no(
-                "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host) + ".",
-                "Keep etcd stopped there, and ask " + BotCommand.recover(host) + ".");
-    }
-
-    private static Refusal hasLostData(Copies copies, Refusals refusals) {
-        var then = copies.lost().orElseThrow();
-        return refusals.no(
-                "The cluster has a quorum and serves revision "
-                        + copies.cluster().revision() + ". It had revision "
-                        + then.revision() + " at " + copies.time(then.at())
-                        + ", and no snapshot is newer than its current data.",
-                ANYWAY);
-    }
-
-    /// Why retention holds the snapshot that was named, as a clause.
-    private static Optional<String> lossAfter(Ask ask, ClusterState seen) {
-        return snapshot(seen, ask.word("SNAPSHOT"))
-                .flatMap(one -> one.provenance().held());
+        var cluster = new LostCluster(seen);
+        return seen.health() instanceof ClusterHealth.Blind
+                ? refusals.unclear(seen)
+                : Plans.reviewed(
+                        seen,
+                        ServingCluster.of(cluster)
+                                .<Planned>flatMap(serving -> serving.lacksData(refusals))
+                                .orElseGet(() -> planFor(ask, cluster, refusals)));
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
@@ -143,18 +81,12 @@ public final class RestoreCluster implements Runbook {
                                 snapshot.get(),
                                 cluster.voters(),
                                 ask.targets(LostHosts.SLOT),
-                                warnings(snapshot.get(), cluster.seen())))
+                                new Doubts(snapshot.get(), cluster.seen()).remarks()))
                         .or(() -> new RecoveryGuards(refusals, cluster).refusal(lost.absent()))
+                        .or(() -> ServingCluster.of(cluster).flatMap(serving -> serving.refusal(refusals)))
                         .or(() -> lost.refusal(snapshot.get()))
                         .<Planned>map(refusal -> refusal)
                         .orElseGet(() -> new Restoration(ask, cluster, refusals, snapshot.get()).plan()));
-    }
-
-    private static List<String> warnings(Snapshot snapshot, ClusterState seen) {
-        return Stream.concat(
-                        new Doubts(snapshot, seen).remarks().stream(),
-                        new KeptCopies(seen).warnings(Copy.of(snapshot, seen.lineage())).stream())
-                .toList();
     }
 
     private static Optional<Snapshot> snapshot(ClusterState seen, String word) {

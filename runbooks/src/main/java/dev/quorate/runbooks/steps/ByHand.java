@@ -2,6 +2,7 @@ package dev.quorate.runbooks.steps;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.EndpointView;
@@ -61,9 +62,13 @@ public final class ByHand {
 
     private void compare(PlanContext now, Address host) {
         ask("save snapshot");
+        compare(now.health(), host);
+    }
+
+    private void compare(ClusterHealth.Clear health, Address host) {
         lines.add("On " + host + ": `" + HandCommands.REVISION
                 + "`. A damaged database may make it fail. If it shows a revision above the cluster's, now "
-                + now.health().revision() + ", stop here: it has data that the others lack");
+                + health.revision() + ", stop here: it has data that the others lack");
     }
 
     private Refusal join(PlanContext now, Url url, String name) {
@@ -189,10 +194,18 @@ public final class ByHand {
         }
         var list = seats.stream().map(seat -> seat.name() + "=" + seat.peer()).collect(Collectors.joining(","));
         var fresh = "$DATA/new." + Stamp.suffix(seen);
-        lines.add("On " + hosts(seats) + ": `" + HandCommands.REVISION
-                + "`. If one shows a revision above " + snapshot.revision()
-                + ", ask me to recover the cluster from that host instead. A host that you cannot reach must be off"
-                + " and stay off");
+        if (seen.health() instanceof ClusterHealth.Clear health) {
+            ask("save snapshot");
+            seats.stream()
+                    .filter(seat -> health.healthyVoters().stream().noneMatch(voter -> voter.isAt(seat.host())))
+                    .forEach(seat -> compare(health, seat.host()));
+            lines.add("On " + hosts(seats) + ": `down`. The outage begins here");
+        } else {
+            lines.add("On " + hosts(seats) + ": `" + HandCommands.REVISION
+                    + "`. If one shows a revision above " + snapshot.revision()
+                    + ", ask me to recover the cluster from that host instead. A host that you cannot reach must be"
+                    + " off and stay off");
+        }
         lines.add("Copy " + snapshot.path() + " from my machine to $DATA/snapshot.db on these hosts");
         seats.forEach(seat -> on(
                 seat.host(),

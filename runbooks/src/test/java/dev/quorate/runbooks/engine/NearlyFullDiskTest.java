@@ -2,13 +2,18 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.plan.Action;
 import dev.quorate.core.port.Disk;
+import dev.quorate.core.port.EtcdCall;
 import dev.quorate.core.port.Incoming.Manner;
 import dev.quorate.core.port.Journal.JournalException;
 import dev.quorate.core.port.Store;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.LargeDatabase;
 import dev.quorate.runbooks.stage.OutboxBot;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -50,6 +55,19 @@ final class NearlyFullDiskTest {
             assertThat(room.journal.runs()).isEmpty();
             room.interceptor.database = Optional.of(new LargeDatabase(room.clock, 600L << 20, 64L << 20));
             assertThat(room.plan()).isNotEmpty();
+        }
+    }
+
+    @Test
+    void a_restore_does_without_the_snapshot_that_would_not_fit() throws Exception {
+        try (var room = room()) {
+            var _ = room.cluster.call(new EtcdCall.Save("before.db"), Scene.client(1), Duration.ofSeconds(1));
+            room.interceptor.database = Optional.of(new LargeDatabase(room.clock, 700L << 20, 64L << 20));
+
+            var shown = (Notice.CardShown) room.reply("alice", "restore cluster from latest because it is time");
+
+            assertThat(shown.card().request().plan().actions(Action.SaveSnapshot.class)).isEmpty();
+            assertThat(shown.text()).contains("so I save none").doesNotContain("It becomes `latest`");
         }
     }
 

@@ -190,8 +190,7 @@ class AfterRestoreTest {
 
             assertThat(bot.answer("alice", "health")).contains("revision was 1000000041");
             assertThat(bot.answer("alice", "health")).contains("revision was 1000000041", "look at the snapshot");
-            assertThat(bot.refusal("alice", RESTORE)).contains("stop etcd on every member");
-            restores(bot);
+            finishes(bot, RESTORE);
 
             assertThat(status(bot, 1).revision()).isGreaterThan(2_000_000_000);
         }

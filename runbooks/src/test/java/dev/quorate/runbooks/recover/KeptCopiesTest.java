@@ -8,6 +8,7 @@ import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Shared;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.runbooks.stage.Flavor;
+import dev.quorate.runbooks.stage.PlanText;
 import dev.quorate.runbooks.stage.RehearsalBot;
 import dev.quorate.runbooks.stage.RunbookCall;
 import dev.quorate.runbooks.stage.SceneFactory;
@@ -84,15 +85,11 @@ class KeptCopiesTest {
     }
 
     @Test
-    void a_healthy_cluster_that_came_back_empty_is_shown_the_way_to_its_snapshot() {
+    void a_healthy_cluster_that_came_back_empty_is_restored_from_its_snapshot() {
         var empty = SceneFactory.OLD.of(3).revision(1).snapshot(snapshot(900));
-        assertThat(new RunbookCall(new RestoreCluster(), "restore cluster from latest", empty)
-                        .refusal()
-                        .text())
-                .contains(
-                        "serves revision 1; the snapshot of 02:01 UTC has revision 900",
-                        "`restore cluster from before.db`")
-                .doesNotContain("replace member");
+        assertThat(PlanText.card(new RunbookCall(new RestoreCluster(), "restore cluster from latest", empty).plan()))
+                .contains("was at revision 1 when I planned this; the snapshot has revision 900")
+                .doesNotContain("Milder cure");
     }
 
     @Test

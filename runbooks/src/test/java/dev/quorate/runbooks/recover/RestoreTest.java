@@ -2,7 +2,6 @@ package dev.quorate.runbooks.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.cluster.Provenance;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Snapshot;
@@ -97,7 +96,16 @@ class RestoreTest {
 
     static Stream<Refused> cases() {
         return Stream.of(
-                no("a cluster with a quorum", LATEST, SceneFactory.OLD.of(3).silent(2), "A restore would lose"),
+                no(
+                        "a quorum with members that do not answer",
+                        LATEST,
+                        SceneFactory.OLD.of(3).silent(2).silent(3).snapshot(snapshot(20_512)),
+                        "Stop nothing"),
+                no(
+                        "a member that serves from a host out of reach",
+                        LATEST + " lost 10.0.1.3",
+                        RecoverPlansTest.gone(SceneFactory.OLD.of(3), 3).snapshot(snapshot(20_512)),
+                        "I could not stop"),
                 no("no snapshot at all", LATEST, SceneFactory.OLD.loneSurvivor(3), "I have none at all"),
                 no(
                         "a snapshot that is not there",
@@ -154,18 +162,24 @@ class RestoreTest {
         Golden.matches("refusals-restore", Refused.table(cases()));
     }
 
-    /// The revision has only risen, so nothing but the snapshot's note tells of the loss.
     @Test
-    void a_healthy_cluster_whose_keys_were_deleted_is_told_the_way_to_its_snapshot() {
-        var held = new Snapshot(Scene.AT.minusSeconds(600), "/snapshots/before.db", 20_512, "ab".repeat(32), 1)
-                .with(Provenance.OF_A_PLAN.heldBecause("the number of keys fell from 5000 to 0"));
-        var scene = SceneFactory.OLD.of(3).snapshot(held);
+    void a_cluster_that_serves_is_saved_and_stopped_by_the_plan_and_the_card_begins_with_the_loss() {
+        var scene = new SceneFactory(Flavor.ETCD2, "http", "3.5.16")
+                .of(3)
+                .revision(5000)
+                .snapshot(snapshot(20_512));
 
-        assertThat(new RunbookCall(new RestoreCluster(), "restore cluster from before.db", scene)
-                        .refusal()
-                        .text())
-                .contains("the number of keys fell from 5000 to 0", "stop etcd on every member")
-                .doesNotContain("which member is down");
+        var plan = new RunbookCall(new RestoreCluster(), LATEST, scene).plan();
+
+        Golden.matches("restore-running", PlanText.card(plan) + "\n" + PlanText.of(plan));
+        assertThat(PlanText.card(plan))
+                .containsSubsequence(
+                        "All writes since the snapshot",
+                        "was at revision 5000",
+                        "has revision 40",
+                        "I stop the members that serve now",
+                        "Nothing can be written from step");
+        assertThat(plan.remarks()).anyMatch(remark -> remark.startsWith("Revisions jump ahead to 1000005000"));
     }
 
     /// The restore's card names the id of a cluster that was never created.

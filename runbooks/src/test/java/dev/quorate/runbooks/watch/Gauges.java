@@ -111,7 +111,8 @@ final class Gauges implements ForwardingEtcd {
                 series(Metric.DEFRAGMENTING, Double.POSITIVE_INFINITY),
                 defragmenting.contains(endpoint.host()) ? 1.0 : 0.0);
         values.put(series(Metric.DEFRAGS, Double.POSITIVE_INFINITY), defragmentations.doubleValue());
-        return new Vitals(credentials, real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)));
+        return new Vitals(credentials, real.clientPort(), real.denial(), List.of(new Metrics(clock.now(), values)))
+                .holding(real.contents());
     }
 
     private static Metrics.Series series(Metric metric, double upTo) {

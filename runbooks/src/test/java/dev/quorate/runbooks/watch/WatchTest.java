@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.core.cluster.Alarm;
 import dev.quorate.core.cluster.ClusterName;
 import dev.quorate.core.cluster.Past;
+import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.notice.Notice;
+import dev.quorate.core.port.EtcdCall;
 import dev.quorate.runbooks.stage.Golden;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +41,20 @@ final class WatchTest {
         bot.passes(Duration.ofHours(1));
         assertThat(bot.told()).hasSize(1);
         assertThat(bot.cluster().acts()).isEmpty();
+    }
+
+    @Test
+    void a_mass_deletion_is_told_and_still_known_when_the_history_is_compacted() throws InterruptedException {
+        bot.cluster().databases().deleteKeys(3);
+        bot.passes(Duration.ofMinutes(5));
+        assertThat(bot.message().text()).contains("37 of 40 keys were deleted", "--rev=41");
+
+        var _ = bot.cluster().call(new EtcdCall.Compact(42), Scene.client(1), Duration.ofSeconds(1));
+        assertThat(bot.reply("alice", "diagnose").text()).contains("37 of 40 keys", "no longer has them");
+
+        bot.clock.advance(Duration.ofHours(25));
+        bot.cluster().write();
+        assertThat(bot.reply("alice", "health").text()).contains("is healthy");
     }
 
     @Test

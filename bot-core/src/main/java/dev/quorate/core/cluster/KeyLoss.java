@@ -1,0 +1,141 @@
+package dev.quorate.core.cluster;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Most keys of a cluster that serves were deleted, and have not come back. etcd's history shows that until it is
+/// compacted. After that, the watch remembers it, or a snapshot's restore test has counted the keys.
+///
+/// - `isAbrupt`: the keys went in bulk, or had been there for long. A queue that was worked off is neither
+public record KeyLoss(
+        ClusterState seen, ClusterHealth.Clear health, KeyHistory history, KeyFall fall, boolean isAbrupt) {
+    private static final Duration NEWS = Duration.ofDays(1);
+    private static final Duration FORGOTTEN = Duration.ofDays(7);
+
+    /// A cluster whose revision went back, or that lacks a stopped member's data, has lost its keys in another way.
+    public static Optional<KeyLoss> in(ClusterState seen) {
+        if (!(seen.health() instanceof ClusterHealth.Clear health)) {
+            return Optional.empty();
+        }
+        var copies = new Copies(seen, health);
+        return history(seen)
+                .flatMap(history -> history.fall()
+                        .or(() -> watched(seen, health).map(Past.Deletion::fall))
+                        .filter(fall -> fall.before().isHalvedAt(history.now()))
+                        .map(fall -> new KeyLoss(seen, health, history, fall, fall.isInBulk()))
+                        .or(() -> bySnapshots(seen, health, history)))
+                .filter(loss -> !loss.isOlderThan(FORGOTTEN))
+                .filter(_ -> copies.lost().isEmpty() && copies.unique().isEmpty());
+    }
+
+    /// Returns what the look knows of the number of keys: from a search of the history, or else from the metrics.
+    public static Optional<KeyHistory> history(ClusterState seen) {
+        var serving = seen.answered().stream()
+                .filter(view -> view.reading() instanceof EndpointView.Current)
+                .flatMap(view -> seen.exam().of(view.endpoint()).stream())
+                .toList();
+        return serving.stream()
+                .flatMap(vitals -> vitals.contents().keys().stream())
+                .findFirst()
+                .or(() -> serving.stream()
+                        .flatMap(vitals -> vitals.latest().flatMap(KeyHistory::of).stream())
+                        .max(Comparator.comparingLong(one -> one.now().revision())));
+    }
+
+    private static Optional<Past.Deletion> watched(ClusterState seen, ClusterHealth.Clear health) {
+        return seen.exam().past().deletion().filter(then -> then.cluster().equals(health.id()));
+    }
+
+    private static Optional<KeyLoss> bySnapshots(ClusterState seen, ClusterHealth.Clear health, KeyHistory history) {
+        var now = history.now();
+        var counts = snapshots(seen, health)
+                .flatMap(one -> one.keyCount().stream())
+                .filter(count -> count.revision() <= now.revision())
+                .toList();
+        return IntStream.range(0, counts.size())
+                .filter(at -> counts.get(at).isLostAt(now))
+                .boxed()
+                .findFirst()
+                .map(at -> {
+                    var fall = new KeyFall(counts.get(at), at == 0 ? now : counts.get(at - 1));
+                    var hadLasted = at + 1 == counts.size() || counts.get(at + 1).isHalvedAt(now);
+                    return new KeyLoss(seen, health, history, fall, hadLasted);
+                })
+                .filter(loss -> loss.before().isLostAt(loss.fall.after()));
+    }
+
+    /// The sound snapshots that may be of this cluster, the newest first.
+    private static Stream<Snapshot> snapshots(ClusterState seen, ClusterHealth.Clear health) {
+        return seen.snapshots().stream()
+                .filter(one -> !one.is(Proof.Kind.DAMAGED) && one.provenance().maker() != Provenance.Maker.OTHER_TOOL)
+                .filter(one -> one.provenance().cluster().orElse(health.id()).equals(health.id()));
+    }
+
+    /// The last count that is known to have the keys.
+    public KeyCount before() {
+        return fall.before();
+    }
+
+    public boolean isInHistory() {
+        return history.compacted() <= before().revision();
+    }
+
+    /// Whether this snapshot was saved after the deletion.
+    public boolean isBefore(Snapshot snapshot) {
+        return snapshot.revision() >= fall.after().revision()
+                && snapshots(seen, health).anyMatch(snapshot::equals);
+    }
+
+    /// Returns the newest snapshot from before the deletion, unless it is known to be from before the keys too.
+    public Optional<Snapshot> snapshot() {
+        return snapshots(seen, health)
+                .filter(one -> one.revision() <= before().revision())
+                .findFirst()
+                .filter(one -> one.keyCount().map(count -> count.isHalvedAt(history.now())).orElse(true));
+    }
+
+    /// Whether people may not know of it yet. Whoever has had a snapshot saved since has seen this cluster as it is,
+    /// and that snapshot keeps the history that there was.
+    public boolean isNews() {
+        return isAbrupt
+                && !isOlderThan(NEWS)
+                && seen.snapshots().stream()
+                        .noneMatch(one -> isBefore(one) && one.provenance().maker() == Provenance.Maker.PLAN);
+    }
+
+    /// etcd's history has no times. But the deletion is older than any later snapshot, than the watch's note of it, and
+    /// than the last write to the members' logs.
+    private boolean isOlderThan(Duration age) {
+        var written = seen.hosts().stream()
+                .flatMap(host ->
+                        host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::times).stream()
+                                .filter(_ -> health.healthyVoters().stream()
+                                        .anyMatch(voter -> voter.isAt(host.address()))))
+                .map(DataTimes::written)
+                .max(Instant::compareTo);
+        return Stream.of(
+                        seen.snapshots().stream().filter(this::isBefore).map(Snapshot::at),
+                        watched(seen, health).stream()
+                                .filter(then -> then.fall().after().revision()
+                                        >= fall.after().revision())
+                                .map(Past.Deletion::at),
+                        written.stream())
+                .flatMap(times -> times)
+                .anyMatch(seen.at().minus(age)::isAfter);
+    }
+
+    /// Returns the command that reads all keys as they were before the deletion.
+    public String reading() {
+        return "etcdctl --endpoints="
+                + seen.answered().stream()
+                        .filter(view -> view.reading() instanceof EndpointView.Current)
+                        .findFirst()
+                        .orElseThrow()
+                        .endpoint()
+                + " get \"\" --from-key --rev=" + before().revision();
+    }
+}

@@ -1,0 +1,150 @@
+package dev.quorate.runbooks.recover;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.Copies;
+import dev.quorate.core.cluster.Copy;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.KeyLoss;
+import dev.quorate.core.cluster.Member;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.detect.Obstacles;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.plan.Ask;
+import dev.quorate.core.plan.Plan;
+import dev.quorate.core.plan.Refusal;
+import dev.quorate.core.plan.Step;
+import dev.quorate.runbooks.steps.EtcdHost;
+import dev.quorate.runbooks.steps.PlanContext;
+import dev.quorate.runbooks.steps.Refusals;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a restore has to mind if the cluster still has a quorum. The plan then causes the outage itself, and its undo
+/// must be able to end it.
+record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
+    static Optional<ServingCluster> of(LostCluster cluster) {
+        return cluster.seen().health() instanceof ClusterHealth.Clear health
+                ? Optional.of(new ServingCluster(cluster, health))
+                : Optional.empty();
+    }
+
+    /// No undo could start the members again without overwriting that data.
+    Optional<Refusal> lacksData(Refusals refusals) {
+        var copies = new Copies(seen(), health);
+        return copies.unique().stream()
+                .findFirst()
+                .map(host -> refusals.no(
+                        "The cluster has a quorum, and " + host + " has data that it lacks: " + copies.words(host)
+                                + ".",
+                        "Keep etcd stopped there, and ask " + BotCommand.recover(host) + "."));
+    }
+
+    Optional<Refusal> refusal(Refusals refusals) {
+        if (!health.quorum().holds()) {
+            return Optional.of(refusals.no(
+                    "The cluster has a quorum with members that do not answer me, so I could not tell when it has"
+                            + " stopped.",
+                    "Stop nothing. Check the way from my host to their client ports, then ask again."));
+        }
+        return leftOut()
+                .filter(health::healthy)
+                .findFirst()
+                .map(member -> refusals.no(
+                        "The member " + member.where() + " serves, and I find its data on no host that I can work on."
+                                + " So I could not stop it.",
+                        "Add its host to `endpoints` or `hosts` in my configuration, and make it reachable. Then ask"
+                                + " again."))
+                .or(() -> cluster.places().stream()
+                        .filter(this::serves)
+                        .flatMap(place -> Obstacles.toRestart(place.address(), seen()).stream())
+                        .findFirst()
+                        .map(refusals::forCause));
+    }
+
+    /// Members that are down come first, and the leader last. So nobody is elected meanwhile, and the undo starts
+    /// those first that have every write.
+    List<EtcdHost> inOrderOfStopping() {
+        return cluster.places().stream()
+                .sorted(Comparator.comparing(this::serves)
+                        .thenComparing(place ->
+                                memberOn(place).map(Member::id).equals(Optional.of(health.leader()))))
+                .toList();
+    }
+
+    Step backup(Ask ask) {
+        return new PlanContext(ask, seen(), health).backup();
+    }
+
+    List<String> remarks(Snapshot snapshot) {
+        var remarks = new ArrayList<String>();
+        remarks.add(Plan.REVISIONS + health.revision() + " when I planned this; the snapshot has revision "
+                + snapshot.revision() + ".");
+        remarks.add("The present data is moved aside on each host, not deleted. Until a majority has started from the"
+                + " snapshot, `abort` starts the present cluster again, with all its writes.");
+        remarks.add(Plan.SAVES_FIRST + "It becomes `latest`, and lacks what clients write until etcd stops.");
+        milder(snapshot).ifPresent(remarks::add);
+        cluster.places().stream()
+                .filter(place -> health.voters().stream().noneMatch(voter -> isOn(voter, place)))
+                .forEach(place -> remarks.add(
+                        "WARNING: " + place.address() + " is no voter now, and becomes one of the restored cluster."));
+        leftOut()
+                .filter(member -> Stream.concat(
+                                cluster.unreached().stream().map(HostView::address), cluster.bare().stream())
+                        .noneMatch(member::isAt))
+                .forEach(member -> remarks.add("WARNING: I do not work on " + member.where()
+                        + ", so that member is not in the restored cluster. Keep etcd stopped there."));
+        return remarks;
+    }
+
+    /// The engine names the milder cure of any other finding.
+    private Optional<String> milder(Snapshot snapshot) {
+        var loss = KeyLoss.in(seen());
+        if (loss.isPresent()) {
+            return loss.filter(KeyLoss::isInHistory)
+                    .map(lost -> Plan.MILDER + "etcd's history still has the deleted keys at revision "
+                            + lost.before().revision() + ". Reading them needs no outage and loses no write; "
+                            + BotCommand.DIAGNOSE + " shows how. The restore ends that history.");
+        }
+        var isNeeded = Findings.in(seen()).stream().anyMatch(Finding::matters)
+                || snapshot.provenance().held().isPresent()
+                || Copy.of(snapshot, seen().lineage()).isAheadOf(Copy.of(health, seen()));
+        var reading = snapshot.provenance().cluster().equals(Optional.of(health.id()))
+                ? " If only some keys are wrong, `etcdctl get KEY --rev=" + snapshot.revision()
+                        + "` reads what the snapshot has, unless etcd has compacted that revision."
+                : " If only some keys are wrong, writing them again needs no outage.";
+        return Optional.of(Plan.MILDER + "I see nothing wrong with the cluster." + reading)
+                .filter(_ -> !isNeeded);
+    }
+
+    private Stream<Member> leftOut() {
+        return health.members().stream()
+                .filter(member -> cluster.places().stream().noneMatch(place -> isOn(member, place)));
+    }
+
+    private boolean isOn(Member member, EtcdHost place) {
+        return memberOn(place).filter(member::equals).isPresent()
+                || (!health.healthy(member) && member.isAt(place.address()));
+    }
+
+    private boolean serves(EtcdHost place) {
+        return memberOn(place).filter(health::healthy).isPresent();
+    }
+
+    private Optional<Member> memberOn(EtcdHost place) {
+        return place.host()
+                .facts()
+                .data()
+                .flatMap(HostView.DataDirectory::wal)
+                .flatMap(log -> health.member(log.member()));
+    }
+
+    private ClusterState seen() {
+        return cluster.seen();
+    }
+}

@@ -1,0 +1,120 @@
+package dev.quorate.runbooks.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Contents;
+import dev.quorate.core.cluster.Examination;
+import dev.quorate.core.cluster.KeyCount;
+import dev.quorate.core.cluster.KeyHistory;
+import dev.quorate.core.cluster.Proof;
+import dev.quorate.core.cluster.Provenance;
+import dev.quorate.core.cluster.Scene;
+import dev.quorate.core.cluster.Snapshot;
+import dev.quorate.core.cluster.Vitals;
+import dev.quorate.core.detect.Findings;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.notice.Notice;
+import dev.quorate.core.rehearsal.SimulatedCluster;
+import dev.quorate.runbooks.stage.Golden;
+import dev.quorate.runbooks.stage.PlanText;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// From a mass deletion back to the keys.
+class DeletedKeysTest {
+    private final RehearsalBot bot = new RehearsalBot(new SimulatedCluster.Size(3, 0, 0), "3.6.7");
+
+    @BeforeEach
+    void saveWriteAndDelete() throws InterruptedException {
+        bot.interceptor.showVitals();
+        finishes("save snapshot");
+        bot.cluster.write();
+        bot.cluster.databases().deleteKeys(0);
+        bot.cluster.write();
+    }
+
+    @AfterEach
+    void close() {
+        bot.close();
+    }
+
+    private void finishes(String ask) throws InterruptedException {
+        var told = bot.told();
+        bot.runs(ask);
+        assertThat(bot.outcomeAfter(told).text()).startsWith("done: ");
+        bot.clock.pause(Duration.ofMinutes(5));
+    }
+
+    private String restore() {
+        return BotCommand.restore(bot.cluster.snapshots().getLast()).typed();
+    }
+
+    @Test
+    void a_new_bot_names_the_history_before_the_restore_which_ends_the_finding() throws InterruptedException {
+        bot.dieAndReturn();
+
+        var answer = bot.answer("alice", "diagnose");
+
+        Golden.matches("keys-deleted", answer + "\n");
+        assertThat(answer).containsSubsequence("still has them", "compaction", "--rev=42", restore());
+        assertThat(bot.answer("alice", "preview " + restore())).contains("Milder cure", "at revision 42");
+        finishes(restore());
+        assertThat(bot.answer("alice", "health")).contains("is healthy").doesNotContain("deleted");
+    }
+
+    @Test
+    void a_snapshot_since_makes_it_a_note_and_is_not_mistaken_for_the_cure() throws InterruptedException {
+        finishes("save snapshot");
+
+        assertThat(bot.answer("alice", "diagnose")).contains("is healthy", "--rev=42", restore());
+        assertThat(bot.answer("alice", "preview restore cluster from latest"))
+                .contains("saved after the keys were deleted", restore());
+        assertThat(bot.answer("alice", "preview " + restore())).doesNotContain("may lose less");
+    }
+
+    @Test
+    void it_is_a_note_after_a_day_and_forgotten_after_a_week() throws InterruptedException {
+        assertThat(bot.answer("alice", "health")).contains("needs attention");
+        bot.clock.pause(Duration.ofHours(25));
+        assertThat(bot.answer("alice", "health")).contains("is healthy", "were deleted");
+        bot.clock.pause(Duration.ofDays(7));
+        assertThat(bot.answer("alice", "health")).doesNotContain("were deleted");
+    }
+
+    @Test
+    void the_card_of_free_space_shows_the_deleted_keys_as_its_loss() throws InterruptedException {
+        bot.cluster.databases().fill(1 << 20, 1500L << 20, 0, 2L << 30);
+
+        var card = (Notice.CardShown) bot.reply("alice", "free space because it is time");
+
+        assertThat(PlanText.card(card.card().request().plan())).contains("Data loss  Most keys were deleted lately");
+        assertThat(card.text()).contains("deleted after revision 42");
+    }
+
+    @Test
+    void after_a_compaction_the_count_of_a_restore_test_still_shows_the_loss() {
+        var counted = new Snapshot(Scene.AT.minusSeconds(3600), "/snapshots/before.db", 20_512, "ab".repeat(32), 30)
+                .with(Provenance.by(Provenance.Maker.SCHEDULE)
+                        .with(new Proof(Proof.Kind.READ, Scene.AT, "read", OptionalLong.of(5000))));
+        var history = new KeyHistory(new KeyCount(9000, 12), 8000, Optional.empty());
+        var vitals = Vitals.NONE.holding(new Contents(Optional.empty(), Optional.empty(), Optional.of(history)));
+        var seen = Scene.of(3)
+                .revision(9000)
+                .snapshot(counted)
+                .state()
+                .with(new Examination(Map.of(), Map.of(Scene.client(2), vitals)));
+
+        var finding = Findings.in(seen).getFirst();
+
+        assertThat(finding.matters()).isTrue();
+        assertThat(finding.summary()).contains("4988 of 5000 keys", "compacted up to revision 8000");
+        assertThat(finding.cures()).flatMap(Cure::lines).containsExactly("restore cluster from before.db");
+    }
+}
