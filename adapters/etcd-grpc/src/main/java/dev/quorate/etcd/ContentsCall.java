@@ -31,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /// Finds out what a member holds, without keeping any of it.
 final class ContentsCall {

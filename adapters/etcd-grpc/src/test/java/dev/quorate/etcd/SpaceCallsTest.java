@@ -141,7 +141,9 @@ final class SpaceCallsTest {
 
         assertThat(contents(Vitals.Part.KEY_HISTORY).keys()).contains(new KeyHistory(new KeyCount(36, 2), 0, fall));
         try (var guest = as(Users.GUEST)) {
-            assertThat(guest.vitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), DEADLINE).contents().keys())
+            assertThat(guest.vitals(endpoint, Set.of(Vitals.Part.KEY_HISTORY), DEADLINE)
+                            .contents()
+                            .keys())
                     .isEmpty();
         }
         does(new EtcdCall.Compact(32));

@@ -62,7 +62,8 @@ public record KeyLoss(
                 .findFirst()
                 .map(at -> {
                     var fall = new KeyFall(counts.get(at), at == 0 ? now : counts.get(at - 1));
-                    var hadLasted = at + 1 == counts.size() || counts.get(at + 1).isHalvedAt(now);
+                    var hadLasted =
+                            at + 1 == counts.size() || counts.get(at + 1).isHalvedAt(now);
                     return new KeyLoss(seen, health, history, fall, hadLasted);
                 })
                 .filter(loss -> loss.before().isLostAt(loss.fall.after()));
@@ -95,7 +96,9 @@ public record KeyLoss(
         return snapshots(seen, health)
                 .filter(one -> one.revision() <= before().revision())
                 .findFirst()
-                .filter(one -> one.keyCount().map(count -> count.isHalvedAt(history.now())).orElse(true));
+                .filter(one -> one.keyCount()
+                        .map(count -> count.isHalvedAt(history.now()))
+                        .orElse(true));
     }
 
     /// Whether people may not know of it yet. Whoever has had a snapshot saved since has seen this cluster as it is,
@@ -113,8 +116,8 @@ public record KeyLoss(
         var written = seen.hosts().stream()
                 .flatMap(host ->
                         host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::times).stream()
-                                .filter(_ -> health.healthyVoters().stream()
-                                        .anyMatch(voter -> voter.isAt(host.address()))))
+                                .filter(_ ->
+                                        health.healthyVoters().stream().anyMatch(voter -> voter.isAt(host.address()))))
                 .map(DataTimes::written)
                 .max(Instant::compareTo);
         return Stream.of(

@@ -95,8 +95,7 @@ final class KeySearch {
         if (revision >= Math.max(1, compacted) && revision < now.revision() && !counts.containsKey(revision)) {
             keysAt.apply(revision)
                     .ifPresentOrElse(
-                            keys -> counts.put(revision, new KeyCount(revision, keys)),
-                            () -> compacted = revision + 1);
+                            keys -> counts.put(revision, new KeyCount(revision, keys)), () -> compacted = revision + 1);
         }
         return Optional.ofNullable(counts.get(revision));
     }

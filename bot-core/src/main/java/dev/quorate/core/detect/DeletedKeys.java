@@ -41,8 +41,8 @@ final class DeletedKeys implements Detector {
                 .as(loss.isNews() ? Severity.WARNING : Severity.NOTE)
                 .shownBy(Clue.read(
                         loss.seen().at(),
-                        loss.before().keys() + " keys at revision " + loss.before().revision() + ", " + now.keys()
-                                + " at revision " + now.revision()))
+                        loss.before().keys() + " keys at revision "
+                                + loss.before().revision() + ", " + now.keys() + " at revision " + now.revision()))
                 .meaning(meaning(loss))
                 .curedBy(Stream.of(reading(loss), restoring(loss))
                         .flatMap(Optional::stream)

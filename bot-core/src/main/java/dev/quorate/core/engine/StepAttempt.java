@@ -124,7 +124,9 @@ record StepAttempt(Plan plan, Mark mark) {
                 || (id.hex().equals(plan.fingerprint().facts().get("cluster"))
                         && plan.steps().subList(0, mark.step()).stream()
                                 .noneMatch(step -> step.effects().quorum() instanceof Change.StandAlone
-                                        || (plan.makesItAnew() && !mark.isBack() && step.effects().runsUnit())));
+                                        || (plan.makesItAnew()
+                                                && !mark.isBack()
+                                                && step.effects().runsUnit())));
     }
 
     private Check proof() {

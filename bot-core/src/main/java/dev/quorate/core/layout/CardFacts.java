@@ -113,7 +113,10 @@ record CardFacts(Card card) {
         return List.of(
                 new Row("Risk", Line.of(new Stakes(plan()).risk())),
                 new Row("Now", Line.of(Symbols.members(plan().start()))),
-                new Row("After", Line.of(Symbols.members(plan().membersAfter(plan().steps().size())))));
+                new Row(
+                        "After",
+                        Line.of(Symbols.members(
+                                plan().membersAfter(plan().steps().size())))));
     }
 
     private List<Row> underWay() {

@@ -132,7 +132,10 @@ public record DatabaseLook(ClusterReader cluster) {
         var known = seen.exam().of(endpoint).orElse(Vitals.NONE);
         return read.equals(Contents.UNKNOWN)
                 ? seen
-                : with(seen, List.of(Map.entry(endpoint, known.holding(known.contents().completedBy(read)))));
+                : with(
+                        seen,
+                        List.of(Map.entry(
+                                endpoint, known.holding(known.contents().completedBy(read)))));
     }
 
     private static Contents contents(Url endpoint, ClusterState seen) {

@@ -47,7 +47,8 @@ public record Forecast(List<Row> rows) {
         var effects = step.effects();
         if (restores.contains(step.action())) {
             return new Arithmetic(restores.stream()
-                    .map(made -> new Arithmetic.Seat(MemberId.NOBODY, made.peerUrl(), made.peerUrl().host(), true, false))
+                    .map(made -> new Arithmetic.Seat(
+                            MemberId.NOBODY, made.peerUrl(), made.peerUrl().host(), true, false))
                     .toList());
         }
         var stops = effects.stops() || effects.etcd() instanceof Effects.Lifecycle.LeftToKubelet;

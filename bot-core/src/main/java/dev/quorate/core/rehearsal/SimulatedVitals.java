@@ -66,9 +66,8 @@ final class SimulatedVitals {
                 .forEach((metric, value) -> values.put(
                         new Metrics.Series(metric, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double) value));
         values.put(new Metrics.Series(Metric.WAL_FSYNC, MemberId.NOBODY, 0.004), (double) entries);
-        values.put(
-                new Metrics.Series(Metric.COMPACTED, MemberId.NOBODY, Double.POSITIVE_INFINITY),
-                (double) data.compacted);
+        values.put(new Metrics.Series(Metric.COMPACTED, MemberId.NOBODY, Double.POSITIVE_INFINITY), (double)
+                data.compacted);
         data.clusterVersion.ifPresent(version -> values.put(
                 new Metrics.Series(Metric.CLUSTER_VERSION, MemberId.NOBODY, Double.POSITIVE_INFINITY),
                 (double) version.minor()));

@@ -45,7 +45,8 @@ public final class Absence {
         return !Fingerprint.NO_QUORUM.equals(run.baseline().facts().get("cluster"))
                 || proven(run)
                         .map(Step::after)
-                        .anyMatch(check -> check instanceof ClusterCheck && !(check instanceof ClusterCheck.SnapshotSince));
+                        .anyMatch(check ->
+                                check instanceof ClusterCheck && !(check instanceof ClusterCheck.SnapshotSince));
     }
 
     private static Stream<Step> proven(Progress run) {

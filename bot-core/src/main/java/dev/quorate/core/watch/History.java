@@ -217,7 +217,10 @@ final class History {
 
     synchronized void noteDeletion(Instant at, KeyFall fall) {
         deletion = counted.map(now -> new Past.Deletion(at, now.cluster(), fall));
-        add(at, "The number of keys fell from " + fall.before().keys() + " to " + fall.after().keys() + ".");
+        add(
+                at,
+                "The number of keys fell from " + fall.before().keys() + " to "
+                        + fall.after().keys() + ".");
     }
 
     private void add(Instant at, String text) {

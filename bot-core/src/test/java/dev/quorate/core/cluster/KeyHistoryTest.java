@@ -60,8 +60,8 @@ class KeyHistoryTest {
 
     @Test
     void a_compaction_that_the_metrics_did_not_tell_ends_the_search() {
-        var history = KeyHistory.read(
-                new KeyCount(9000, 0), 0, at -> at < 8990 ? OptionalLong.empty() : OptionalLong.of(0));
+        var history =
+                KeyHistory.read(new KeyCount(9000, 0), 0, at -> at < 8990 ? OptionalLong.empty() : OptionalLong.of(0));
 
         assertThat(history.fall()).isEmpty();
         assertThat(history.compacted()).isBetween(8900L, 8990L);

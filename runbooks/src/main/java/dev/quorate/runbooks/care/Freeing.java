@@ -150,7 +150,10 @@ final class Freeing {
             remarks.add(Plan.CAUSE + "A database has reached its quota (alarm NOSPACE), so etcd refuses writes.");
         }
         if (compacts) {
-            KeyLoss.in(now.seen()).filter(KeyLoss::isInHistory).map(Freeing::destroying).ifPresent(remarks::add);
+            KeyLoss.in(now.seen())
+                    .filter(KeyLoss::isInHistory)
+                    .map(Freeing::destroying)
+                    .ifPresent(remarks::add);
             remarks.add(
                     "WARNING: The history before revision " + health.revision() + " is dropped. A client that watches"
                             + " or reads from an older revision has to start over."

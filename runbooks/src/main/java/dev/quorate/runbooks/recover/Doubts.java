@@ -37,6 +37,10 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                                 + one.age(seen.at()) + " old). Between the two, " + why + "."))
                 .findFirst()
                 .ifPresent(doubts::add);
+        if (wasReplaced(snapshot)) {
+            doubts.add("WARNING: This snapshot holds the data that an earlier restore has replaced. I saved it right"
+                    + " before that restore.");
+        }
         var loss = KeyLoss.in(seen);
         loss.filter(lost -> lost.isBefore(snapshot))
                 .ifPresent(lost -> doubts.add("WARNING: This snapshot was saved after the keys were deleted, so it does"
@@ -48,15 +52,22 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
         return doubts;
     }
 
-    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, and the last
-    /// sighting of a cluster that still has all of it.
+    /// A plan names its snapshot and the data that it sets aside after the same moment.
+    private boolean wasReplaced(Snapshot one) {
+        return seen.lineage().setAside().keySet().stream()
+                .filter(_ -> one.provenance().maker() == Provenance.Maker.PLAN)
+                .anyMatch(suffix -> one.fileName().endsWith(suffix.substring(suffix.indexOf('-') + 1) + ".db"));
+    }
+
+    /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those that a
+    /// restore has replaced, and the last sighting of a cluster that still has all of it.
     private ClusterState rivals(Optional<KeyLoss> loss) {
         var snapshots = seen.snapshots().stream()
-                .filter(one -> loss.filter(lost -> lost.isBefore(one)).isEmpty())
+                .filter(one -> !wasReplaced(one)
+                        && loss.filter(lost -> lost.isBefore(one)).isEmpty())
                 .toList();
-        var before = seen.health() instanceof ClusterHealth.Clear health
-                ? new Copies(seen, health).lost()
-                : seen.before();
+        var before =
+                seen.health() instanceof ClusterHealth.Clear health ? new Copies(seen, health).lost() : seen.before();
         return new ClusterState(seen.name(), seen.at(), seen.endpoints(), seen.hosts(), snapshots)
                 .with(before)
                 .with(seen.lineage())

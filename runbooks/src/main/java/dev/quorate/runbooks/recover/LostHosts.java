@@ -41,8 +41,8 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
                                 + cluster.places().size() + " of the "
                                 + (cluster.places().size() + gone.size()) + " members.",
                         (isOne
-                                        ? "Make it reachable and ask again, because it may have newer data. If it is off"
-                                                + " and stays off, ask "
+                                        ? "Make it reachable and ask again, because it may have newer data. If it is"
+                                                + " off and stays off, ask "
                                         : "Make them reachable and ask again, because they may have newer data. If they"
                                                 + " are off and stay off, ask ")
                                 + BotCommand.restore(snapshot).losing(gone) + "."));
@@ -62,8 +62,8 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
                 .forEach(host -> remarks.add("WARNING: I cannot see the data on " + host
                         + ". If it is only cut off by the network, it may still serve newer data than the snapshot."));
         cluster.bare()
-                .forEach(host -> remarks.add(
-                        "WARNING: " + host + " has no etcd unit, so it is not in the restored cluster."));
+                .forEach(host ->
+                        remarks.add("WARNING: " + host + " has no etcd unit, so it is not in the restored cluster."));
         return remarks;
     }
 

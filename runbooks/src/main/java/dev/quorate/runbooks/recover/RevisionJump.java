@@ -62,7 +62,8 @@ record RevisionJump(LostCluster cluster, Snapshot snapshot, Version etcd) {
         var seen = cluster.seen();
         return Stream.of(
                         Stream.of(snapshot.revision(), seen.lineage().reached()),
-                        ServingCluster.of(cluster).stream().map(now -> now.health().revision()),
+                        ServingCluster.of(cluster).stream()
+                                .map(now -> now.health().revision()),
                         seen.snapshots().stream().map(Snapshot::revision),
                         seen.aside().stream().map(AsideCopy::revision),
                         seen.answered().stream().map(view -> view.status().revision()),

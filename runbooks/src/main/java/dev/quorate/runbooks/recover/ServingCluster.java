@@ -72,8 +72,7 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
     List<EtcdHost> inOrderOfStopping() {
         return cluster.places().stream()
                 .sorted(Comparator.comparing(this::serves)
-                        .thenComparing(place ->
-                                memberOn(place).map(Member::id).equals(Optional.of(health.leader()))))
+                        .thenComparing(place -> memberOn(place).map(Member::id).equals(Optional.of(health.leader()))))
                 .toList();
     }
 
@@ -88,6 +87,8 @@ record ServingCluster(LostCluster cluster, ClusterHealth.Clear health) {
         remarks.add("The present data is moved aside on each host, not deleted. Until a majority has started from the"
                 + " snapshot, `abort` starts the present cluster again, with all its writes.");
         remarks.add(Plan.SAVES_FIRST + "It becomes `latest`, and lacks what clients write until etcd stops.");
+        remarks.add(Plan.AFTERWARDS + "Ask " + BotCommand.SAVE_SNAPSHOT
+                + ", so that `latest` is a snapshot of the restored cluster.");
         milder(snapshot).ifPresent(remarks::add);
         cluster.places().stream()
                 .filter(place -> health.voters().stream().noneMatch(voter -> isOn(voter, place)))

@@ -122,7 +122,11 @@ class RestoreTest {
                         LATEST + " lost 10.0.1.3",
                         RecoverPlansTest.gone(RecoverPlansTest.gone(lost(SceneFactory.OLD), 3), 2),
                         "lost 10.0.1.2,10.0.1.3`"),
-                no("a lost host that answers", LATEST + " lost 10.0.1.3", lost(SceneFactory.OLD), "answers me over SSH"),
+                no(
+                        "a lost host that answers",
+                        LATEST + " lost 10.0.1.3",
+                        lost(SceneFactory.OLD),
+                        "answers me over SSH"),
                 no(
                         "a host without the tool that restores",
                         LATEST,

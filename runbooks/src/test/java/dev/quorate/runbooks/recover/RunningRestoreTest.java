@@ -110,6 +110,8 @@ class RunningRestoreTest {
         assertThat(bot.cluster.snapshots()).extracting(Snapshot::revision).containsExactly(44L, 41L);
         assertThat(bot.record()).noneMatch(RunEvent.Advanced.class::isInstance);
         assertThat(bot.answer("alice", "health")).contains("is healthy");
+        assertThat(end).contains("`save snapshot`");
+        assertThat(bot.answer("alice", "preview " + RESTORE)).contains("that an earlier restore has replaced");
     }
 
     static IntStream acts() {
@@ -141,7 +143,8 @@ class RunningRestoreTest {
         bot.says("bob", "resume");
         bot.says("carol", "resume");
 
-        assertThat(bot.awaits(RunState.DONE, RunState.FAILED, RunState.VOID).text()).startsWith("done: ");
+        assertThat(bot.awaits(RunState.DONE, RunState.FAILED, RunState.VOID).text())
+                .startsWith("done: ");
         assertThat(id()).isNotEqualTo(old);
     }
 
