@@ -125,16 +125,25 @@ final class Quota implements Detector {
                 .curedBy(fullest.filled() > LOWERED ? raising(fullest) : List.of(FREE_SPACE));
     }
 
-    /// The member reads its quota at its start, so settings that are right already need only a restart.
+    /// The member reads its quota at its start. While another member is down, no plan restarts it or adds a member, so a
+    /// person has to accept the outage.
     private static List<Cure> raising(Database fullest) {
         var member = fullest.member();
-        var restart = BotCommand.restart(member.host());
-        return member.unit().filter(unit -> unit.quota() > fullest.bytes()).isPresent()
-                ? List.of(new Cure.Command("The settings of " + member.host() + " have a larger quota now. Restart it, so that it reads them.", restart))
-                : List.of(
-                        new Cure.ByHand("The quota of " + member.host() + " was lowered below the size of its database. On " + member.host()
-                                + ", raise " + "quota-backend-bytes to at least " + 2 * fullest.bytes() + ": " + member.setting("quota-backend-bytes") + "."),
-                        new Cure.Command("Then restart the member.", restart));
+        var at = member.host();
+        var cures = new ArrayList<Cure>();
+        if (member.unit().filter(unit -> unit.quota() > fullest.bytes()).isEmpty()) {
+            cures.add(new Cure.ByHand("The quota of " + at + " was lowered below the size of its database. On " + at
+                    + ", raise quota-backend-bytes to at least " + 2 * fullest.bytes() + ": " + member.setting("quota-backend-bytes") + "."));
+        }
+        var cannotBeSpared = member.health() instanceof ClusterHealth.Clear clear && clear.quorum().failureTolerance() < 1;
+        member.unit()
+                .filter(_ -> cannotBeSpared)
+                .ifPresentOrElse(
+                        unit -> cures.addAll(List.of(
+                                new Cure.ByHand("No member can be spared, so reads fail too until " + at + " is back. Stop etcd on " + at + ".", unit.stopCommand()),
+                                new Cure.Command("Then start it with the larger quota.", BotCommand.start(at)))),
+                        () -> cures.add(new Cure.Command("Restart the member, so that it reads the larger quota.", BotCommand.restart(at))));
+        return cures;
     }
 
     private static Optional<Finding> near(Database fullest, Cure shrinking) {
