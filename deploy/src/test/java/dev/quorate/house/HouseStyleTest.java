@@ -8,6 +8,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +26,9 @@ final class HouseStyleTest {
     /// Names that say nothing, as words of a camel-case name: found in `DeskImpl`, not in `Implied`.
     private static final Pattern EMPTY_WORD =
             Pattern.compile("(Utils?|Utility|Utilities|Helpers?|Managers?|Impls?)(?![a-z])");
+
+    private static final Pattern SPELLED_COMMAND = Pattern.compile(
+            "`((replace|add|promote|remove|move|restart|start) member|(recover|restore) cluster from|mount disk on|fix owner on|fix peer url of) \"");
 
     private static final Set<String> EMPTY_PACKAGES =
             Set.of("util", "utils", "common", "helper", "helpers", "manager", "impl", "base");
@@ -46,6 +52,19 @@ final class HouseStyleTest {
                         .filter(HouseStyleTest::readsTheTime)
                         .map(JavaAccess::getDescription))
                 .isEmpty();
+    }
+
+    /// Such a command would print without the grammar's words, and no test would notice when those change.
+    @Test
+    void no_sentence_spells_a_command_for_a_host_by_hand() throws IOException {
+        var spelled = new ArrayList<String>();
+        for (var module : Tree.modules()) {
+            for (var file : Tree.javaFiles(module.resolve("src/main"))) {
+                SPELLED_COMMAND.matcher(Files.readString(file)).results().forEach(found -> spelled.add(file.getFileName() + ": " + found.group()));
+            }
+        }
+
+        assertThat(spelled).isEmpty();
     }
 
     /// Only a time zone makes an hour occur twice or not at all.

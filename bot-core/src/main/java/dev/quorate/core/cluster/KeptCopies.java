@@ -43,6 +43,13 @@ public record KeptCopies(ClusterState seen) {
                 .toList();
     }
 
+    /// Whether the snapshot holds the data that a restore has replaced. A plan names its snapshot and the data that it sets aside after the same moment.
+    public boolean wasReplaced(Snapshot one) {
+        return seen.lineage().setAside().keySet().stream()
+                .filter(_ -> one.provenance().maker() == Provenance.Maker.PLAN)
+                .anyMatch(suffix -> one.fileName().endsWith(suffix.substring(suffix.indexOf('-') + 1) + ".db"));
+    }
+
     private Copy atRevision(long revision) {
         return Copy.atRevision(Optional.empty(), revision, seen.lineage());
     }

@@ -6,6 +6,7 @@ import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Copy;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.KeptCopies;
+import dev.quorate.core.cluster.Proof;
 import dev.quorate.core.cluster.Snapshot;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +61,15 @@ public record LastResort(ClusterState seen) {
     /// Returns the snapshot to restore: the furthest one, if it has more than every host.
     Optional<Snapshot> snapshot(Optional<Address> survivor) {
         return survivor.isEmpty()
-                ? seen.snapshot()
-                : survivor.flatMap(host -> Copy.on(host, seen))
+                ? newestSnapshot() : survivor.flatMap(host -> Copy.on(host, seen))
                         .flatMap(copy -> new KeptCopies(seen).snapshotsAheadOf(copy).stream().findFirst());
+    }
+
+    /// Leaves out damaged snapshots, and the data that people have given up by a restore.
+    public Optional<Snapshot> newestSnapshot() {
+        return seen.snapshots().stream()
+                .filter(one -> !one.is(Proof.Kind.DAMAGED) && !new KeptCopies(seen).wasReplaced(one))
+                .findFirst();
     }
 
     public BotCommand recovery(Address survivor) {

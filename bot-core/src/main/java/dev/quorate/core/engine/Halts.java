@@ -2,6 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.advice.Advisor;
 import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Fingerprint;
 import dev.quorate.core.cluster.HostView;
@@ -16,6 +17,7 @@ import dev.quorate.core.notice.Sentences;
 import dev.quorate.core.observe.DetailedLook;
 import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Planner;
+import dev.quorate.core.plan.Risk;
 import dev.quorate.core.run.Absence;
 import dev.quorate.core.run.Drift;
 import dev.quorate.core.run.Entry;
@@ -24,9 +26,7 @@ import dev.quorate.core.run.RunEvent;
 import dev.quorate.core.run.RunId;
 import dev.quorate.core.run.RunState;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,7 +40,7 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
 
     /// The step at the mark has failed. `hopeless` is the verdict of its check that waiting will not help.
     boolean failed(Progress progress, ClusterState seen, boolean hopeless) throws InterruptedException {
-        if (isOnSkippedHost(progress, seen)) {
+        if (meetsSkippedObstacle(progress, seen)) {
             ledger.append(run, new RunEvent.Skipped(progress.mark()));
             return true;
         }
@@ -56,13 +56,17 @@ record Halts(RunId run, Ledger ledger, DetailedLook closer) {
                 step);
     }
 
-    /// Whoever skips an undo because its host is out of reach is not asked again for each step on that host.
-    private static boolean isOnSkippedHost(Progress progress, ClusterState seen) {
-        IntFunction<Optional<Address>> hostOf = number -> progress.request().plan().step(number).effects().host();
-        var host = hostOf.apply(progress.mark().step());
+    /// Whoever skips an undo for a host that is out of reach, or for a missing quorum, is not asked again for each step
+    /// that fails for the same reason. Only a step of the risk DISASTER works without a quorum.
+    private static boolean meetsSkippedObstacle(Progress progress, ClusterState seen) {
+        var plan = progress.request().plan();
+        var step = plan.step(progress.mark().step());
+        var host = step.effects().host();
         return progress.mark().isBack()
-                && host.filter(at -> seen.facts(at).isEmpty()).isPresent()
-                && progress.left().stream().anyMatch(number -> hostOf.apply(number).equals(host));
+                && progress.left().stream()
+                        .map(plan::step)
+                        .anyMatch(skipped -> (host.filter(at -> seen.facts(at).isEmpty()).isPresent() && skipped.effects().host().equals(host))
+                                || (!(seen.health() instanceof ClusterHealth.Clear) && step.risk() != Risk.DISASTER && skipped.risk() != Risk.DISASTER));
     }
 
     boolean drifted(Progress progress, ClusterState seen, List<Fingerprint.Difference> strange)

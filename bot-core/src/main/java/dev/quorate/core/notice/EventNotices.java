@@ -102,7 +102,7 @@ public final class EventNotices {
                 List.of(run(
                         now,
                         "running: " + Vote.speaker(person, account) + " said `abort`. I undo what can be undone."));
-            case RunEvent.Skipped(var mark) -> List.of(run(now, "running: I skip the " + mark + " too, because its host is out of reach."));
+            case RunEvent.Skipped(var mark) -> List.of(run(now, "running: I skip the " + mark + " too, because the same obstacle is in its way."));
  case RunEvent.Parked(var left) ->
                 List.of(run(now, "paused: I am shutting down, and continue when I am back. " + left));
             case RunEvent.Recovered(var where) -> List.of(run(now, now.state().word() + ": " + where));

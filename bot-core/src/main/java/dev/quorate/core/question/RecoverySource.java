@@ -75,7 +75,7 @@ public record RecoverySource(Kind kind) implements Question {
         var resort = new LastResort(seen);
         return switch (kind) {
             case RECOVER -> resort.survivor().map(resort::recovery);
-            case RESTORE -> seen.snapshot().map(resort::restore);
+            case RESTORE -> resort.newestSnapshot().map(resort::restore);
         };
     }
 
@@ -85,7 +85,7 @@ public record RecoverySource(Kind kind) implements Question {
         }
         var source = switch (kind) {
             case RECOVER -> command.object() + " has the newest data that I could read.";
-            case RESTORE -> "My newest snapshot is from " + Utc.day(seen.snapshot().orElseThrow().at()) + ".";
+            case RESTORE -> "My newest snapshot is from " + Utc.day(new LastResort(seen).newestSnapshot().orElseThrow().at()) + ".";
         };
         return source + (command.clause().isEmpty() ? " If you need that, ask " : " Only if " + command.clause() + " is gone for good, ask ") + command + ".";
     }

@@ -126,7 +126,7 @@ public sealed interface RunEvent {
         }
     }
 
-    /// The undo of this step has failed and is left out, because a person has skipped one on the same host before.
+    /// The undo of this step has failed and is left out, because a person has skipped one for the same obstacle before.
     record Skipped(Mark mark) implements RunEvent {}
 
     /// The bot shut down cleanly between two steps.

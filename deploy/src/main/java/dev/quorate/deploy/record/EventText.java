@@ -77,7 +77,7 @@ record EventText(Plan plan, Optional<Duration> took, Duration total) {
             case RunEvent.RetryAsked(var person, var account) -> who(person, account) + " asked to retry";
             case RunEvent.AbortAsked(var person, var account) ->
                 who(person, account) + " asked to abort: taking back what can be taken back";
-            case RunEvent.Skipped(var mark) -> mark + " skipped: its host is out of reach";
+            case RunEvent.Skipped(var mark) -> mark + " skipped, for the same obstacle as the one before";
  case RunEvent.Parked(var left) -> "the bot went down in good order" + said(left);
             case RunEvent.Recovered(var where) -> "the bot came back" + said(where);
             case RunEvent.Closed(var state, var summary) ->

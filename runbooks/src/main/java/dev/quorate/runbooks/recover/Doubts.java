@@ -37,7 +37,7 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
                                 + one.age(seen.at()) + " old). Between the two, " + why + "."))
                 .findFirst()
                 .ifPresent(doubts::add);
-        if (wasReplaced(snapshot)) {
+        if (new KeptCopies(seen).wasReplaced(snapshot)) {
             doubts.add("WARNING: This snapshot holds the data that an earlier restore has replaced. I saved it right"
                     + " before that restore.");
         }
@@ -52,18 +52,13 @@ record Doubts(Snapshot snapshot, ClusterState seen) {
         return doubts;
     }
 
-    /// A plan names its snapshot and the data that it sets aside after the same moment.
-    private boolean wasReplaced(Snapshot one) {
-        return seen.lineage().setAside().keySet().stream()
-                .filter(_ -> one.provenance().maker() == Provenance.Maker.PLAN)
-                .anyMatch(suffix -> one.fileName().endsWith(suffix.substring(suffix.indexOf('-') + 1) + ".db"));
-    }
+    
 
     /// Leaves out what has a higher revision and is no better choice: the snapshots from after a deletion, those that a
     /// restore has replaced, and the last sighting of a cluster that still has all of it.
     private ClusterState rivals(Optional<KeyLoss> loss) {
         var snapshots = seen.snapshots().stream()
-                .filter(one -> !wasReplaced(one)
+                .filter(one -> !new KeptCopies(seen).wasReplaced(one)
                         && loss.filter(lost -> lost.isBefore(one)).isEmpty())
                 .toList();
         var before =

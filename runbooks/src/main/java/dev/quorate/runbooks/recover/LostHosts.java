@@ -78,7 +78,7 @@ record LostHosts(Ask ask, LostCluster cluster, Refusals refusals) {
         return cluster.unreached().stream().map(HostView.Unreached::address).toList();
     }
 
-    private List<Address> named() {
+    List<Address> named() {
         return ask.targets(SLOT).stream()
                 .map(target -> cluster.named(target).stream().findFirst().orElseGet(() -> new Address(target.word())))
                 .toList();

@@ -1,6 +1,5 @@
 package dev.quorate.runbooks.recover;
 
-import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.Arithmetic;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
@@ -16,7 +15,6 @@ import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Planned;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
-import dev.quorate.core.plan.Target;
 import dev.quorate.runbooks.steps.ByHand;
 import dev.quorate.runbooks.steps.Leftovers;
 import dev.quorate.runbooks.steps.Plans;
@@ -24,7 +22,6 @@ import dev.quorate.runbooks.steps.Refusals;
 import dev.quorate.runbooks.steps.StartReview;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Recovers a cluster that has lost its quorum. Source: `etcd disaster recovery on CoreOS Container Linux`. If a
@@ -108,7 +105,7 @@ public final class RecoverCluster implements Runbook {
     }
 
     private static Planned planFor(Ask ask, LostCluster cluster, Refusals refusals) {
-        var lost = lost(ask, cluster);
+        var lost = Set.copyOf(new LostHosts(ask, cluster, refusals).named());
         return ByHand.of(cluster.seen(), refusals)
                 .map(hands -> hands.recover(ask.word("X"), cluster.voters()))
                 .or(() -> new RecoveryGuards(refusals, cluster).refusal(lost))
@@ -116,14 +113,7 @@ public final class RecoverCluster implements Runbook {
                 .orElseGet(() -> from(ask, cluster, refusals));
     }
 
-    private static Set<Address> lost(Ask ask, LostCluster cluster) {
-        var lost = new TreeSet<Address>();
-        for (Target target : ask.targets("Y,Z")) {
-            var named = cluster.named(target);
-            lost.add(named.isEmpty() ? new Address(target.word()) : named.getFirst());
-        }
-        return lost;
-    }
+    
 
     private static Planned from(Ask ask, LostCluster cluster, Refusals refusals) {
         var named = cluster.named(ask.target("X"));
@@ -205,7 +195,7 @@ public final class RecoverCluster implements Runbook {
                 ? "No host holds any, so only a snapshot is left. Writes since that snapshot will be lost. Ask" + " "
                         + BotCommand.RESTORE_LATEST + "."
                 : "No host that I reach holds any. Bring the others back if you can: they may have the only data that"
-                        + " is left. Otherwise ask `restore cluster from SNAPSHOT`, which loses the writes since that"
+                        + " is left. Otherwise ask `restore cluster`, which loses the writes since that"
                         + " snapshot.";
     }
 

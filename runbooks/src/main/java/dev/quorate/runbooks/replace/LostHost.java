@@ -19,7 +19,7 @@ final class LostHost {
         var elsewhere = Spares.in(now.seen()).stream()
                         .findFirst()
                         .map(spare -> "ask " + BotCommand.replace(at, spare) + ".")
-                        .orElse("ask `replace member " + at + " with` and the address of a new host.")
+                        .orElse("put a new host into my configuration, and ask again.")
                 + " Without a new host, ask " + BotCommand.remove(at) + " now and `add member` later.";
         return switch (now.seen().host(Succession.hostOf(member)).orElse(null)) {
             case HostView.Unreached host

@@ -39,24 +39,26 @@ public record Leftovers(Ask ask, ClusterState seen) {
                 .orElseGet(otherwise);
     }
 
-    /// Lifts our masks on the hosts that the ask `needs`, and removes our drop-ins on all.
+    /// There is a plan if a host that the ask `needs` is masked, or if any has our drop-ins. It clears all hosts at once.
     public Optional<Planned> plan(List<Address> needs, Arithmetic members) {
         var left = seen.hosts().stream()
-                .flatMap(host -> host.unit().flatMap(unit -> left(host.address(), unit, needs)).stream())
+                .flatMap(host -> host.unit().flatMap(unit -> left(host.address(), unit)).stream())
                 .toList();
-        return left.isEmpty() ? Optional.empty() : clusterId().map(id -> plan(left, id, members));
+        return left.stream().anyMatch(one -> !one.dropIns().isEmpty() || needs.contains(one.host()))
+                ? clusterId().map(id -> plan(left, id, members))
+                : Optional.empty();
     }
 
     /// A kubelet that runs keeps our copy of the manifest, whatever happens to the files.
-    private static Optional<Left> left(Address host, HostView.UnitFacts unit, List<Address> needs) {
+    private static Optional<Left> left(Address host, HostView.UnitFacts unit) {
         var dropIns = unit.dropIns().stream()
                 .filter(file ->
                         file.path().startsWith("/run/") && file.fileName().startsWith(Repairs.PREFIX))
                 .map(HostView.DropIn::path)
                 .toList();
-        var isInTheWay = !dropIns.isEmpty() || (unit.masked() && needs.contains(host));
+        var isLeft = !dropIns.isEmpty() || unit.masked();
         var isOurs = unit.masked() ? Mask.isOurs(unit) : !unit.isPod() || unit.stopped();
-        return Optional.of(new Left(host, unit, dropIns, unit.masked())).filter(_ -> isInTheWay && isOurs);
+        return Optional.of(new Left(host, unit, dropIns, unit.masked())).filter(_ -> isLeft && isOurs);
     }
 
     private Optional<ClusterId> clusterId() {

@@ -86,7 +86,8 @@ final class Faults {
     }
 
     void bringBack(List<Integer> hosts) {
-        mend(fault -> hosts.contains(fault.host()));
+        events.add("by hand: BringBack");
+ mend(fault -> hosts.contains(fault.host()));
     }
 
     /// The bot answers for what a person does at its word, and no card has announced any loss.

@@ -82,7 +82,7 @@ public record Nights(Path folder, long firstSeed, long count, boolean keepsAll) 
 
     private static String summarize(Verdict verdict) {
         return verdict.events().stream()
-                .filter(event -> Stream.of("fault: ", "outcome: ", "end: ").anyMatch(event::startsWith))
+                .filter(event -> Stream.of("fault: ", "outcome: ", "commands: ").anyMatch(event::startsWith))
                 .collect(Collectors.joining(", "));
     }
 

@@ -27,7 +27,7 @@ class NightsTest {
     private final ConcurrentSkipListMap<Long, String> failures = new ConcurrentSkipListMap<>();
 
     @Test
-    void no_night_does_harm_that_no_card_announced() {
+    void each_night_ends_with_a_whole_cluster_and_without_harm_that_no_card_announced() {
         var seeds = Arrays.stream(FIRST_SEEDS.split(",", -1))
                 .mapToLong(Long::parseLong)
                 .flatMap(first -> LongStream.range(first, first + COUNT))
@@ -50,7 +50,7 @@ class NightsTest {
                 "outcome: done", 200,
                 "outcome: failed", 100,
                 "advice: done", 300,
-                "end: healthy", 600,
+                "by hand: BringBack", 20,
                 "order: stop", 150,
                 "order: resume", 40,
                 "order: retry", 40,

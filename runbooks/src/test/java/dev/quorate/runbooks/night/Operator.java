@@ -138,7 +138,12 @@ public final class Operator {
 
     /// Nobody can make a cluster without a host.
     private boolean areHostsComingBack() {
-        return night.hostsReturn() || faults.away().containsAll(night.cluster().memberHosts());
+        return night.hostsReturn() || night.cluster().memberHosts().stream().allMatch(host -> faults.away().contains(host) || mayLeave(host));
+ }
+
+ private boolean mayLeave(int host) {
+ var task = night.task();
+ return (task.operation() == Operation.REMOVE || task.operation() == Operation.MOVE) && host == task.host();
     }
 
     private void doByHand(Instruction instruction) {
@@ -158,14 +163,12 @@ public final class Operator {
     /// Every member serves and votes, and the cluster has its size, less the hosts that are gone for good or were to leave.
     private boolean isWhole() {
         var serving = stage.hostsIfAllServe();
-        var task = night.task();
-        var mayLeave = task.operation() == Operation.REMOVE || task.operation() == Operation.MOVE;
         return !serving.isEmpty()
                 && !stage.inspect().hasNoSpaceAlarm()
                 && night.cluster().memberHosts().stream()
                         .allMatch(host -> serving.contains(host) || serving.size() >= night.cluster().members()
                                 || (faults.away().contains(host) && !night.hostsReturn())
-                                || (mayLeave && host == task.host()));
+                                || mayLeave(host));
     }
 
     private static String outcomeOf(Optional<Line> answer) {

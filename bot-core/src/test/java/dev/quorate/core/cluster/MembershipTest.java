@@ -1,0 +1,58 @@
+package dev.quorate.core.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Five endpoints and no quorum. The stopped members' databases list three voters.
+class MembershipTest {
+    private static StoredMembers.One entry(int id, String host) {
+        return new StoredMembers.One(Scene.id(id), false, "http://" + host + ":2380");
+    }
+
+    private static Scene storing(List<StoredMembers.One> entries) {
+        var scene = Scene.of(5);
+        for (var number = 1; number <= 5; number++) {
+            scene.silent(number);
+        }
+        return scene.host(1, host -> host.database = Optional.of(new DatabaseEnd(40, 50).withMembers(entries)));
+    }
+
+    private static List<String> voters(Scene scene) {
+        return scene.state().voterHosts().stream().map(Address::value).sorted().toList();
+    }
+
+    @Test
+    void names_in_the_list_are_matched_by_the_logs_on_the_hosts() {
+        var scene = storing(List.of(entry(1, "a.internal"), entry(2, "b.internal"), entry(3, "c.internal")));
+
+        assertThat(voters(scene)).containsExactly("10.0.1.1", "10.0.1.2", "10.0.1.3");
+    }
+
+    @Test
+    void a_name_that_fits_no_host_counts_while_a_host_is_out_of_sight() {
+        var scene = storing(List.of(entry(1, "a.internal"), entry(2, "b.internal"), entry(3, "c.internal")))
+                .host(3, host -> host.isUnreached(HostView.Obstacle.UNREACHABLE, "no route", "Look."));
+
+        assertThat(voters(scene)).containsExactly("10.0.1.1", "10.0.1.2", "10.0.1.3");
+    }
+
+    @Test
+    void entries_that_a_database_has_kept_of_removed_members_do_not_count() {
+        var zombie = new StoredMembers.One(new MemberId(77), false, "http://10.0.1.2:2380");
+        var elsewhere = new StoredMembers.One(new MemberId(78), false, "http://10.9.9.9:2380");
+        var scene = storing(List.of(zombie, elsewhere, entry(1, "10.0.1.1"), entry(2, "10.0.1.2"), entry(3, "10.0.1.3")));
+
+        assertThat(scene.state().lastMemberList()).map(Member::id).containsExactlyInAnyOrder(Scene.id(1), Scene.id(2), Scene.id(3));
+    }
+
+    @Test
+    void the_list_of_a_restored_snapshot_is_not_the_new_cluster_s() {
+        var scene = storing(List.of(new StoredMembers.One(new MemberId(77), false, "http://10.0.1.1:2380")));
+
+        assertThat(scene.state().lastMemberList()).isEmpty();
+        assertThat(voters(scene)).hasSize(5);
+    }
+}

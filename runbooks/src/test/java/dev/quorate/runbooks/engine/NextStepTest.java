@@ -1,0 +1,165 @@
+package dev.quorate.runbooks.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.Version;
+import dev.quorate.core.command.Grammar;
+import dev.quorate.core.command.ParsedCommand;
+import dev.quorate.core.run.RunEvent;
+import dev.quorate.runbooks.Runbooks;
+import dev.quorate.runbooks.stage.RehearsalBot;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Each test does what the bot says, so that an offer that it would refuse fails the test.
+class NextStepTest {
+    private static final String WHY = " because it is down";
+
+    private static String lastLine(String answer) {
+        return answer.lines().toList().getLast().strip().replace("`", "");
+    }
+
+    private static String follows(RehearsalBot bot, String command) throws InterruptedException {
+        var told = bot.told();
+        bot.runs(command);
+        return bot.outcomeAfter(told).text();
+    }
+
+    @Test
+    void two_wiped_members_of_five_are_replaced_in_one_plan() throws InterruptedException {
+        try (var bot = new RehearsalBot(5)) {
+            bot.cluster.wipe(2);
+            bot.cluster.wipe(4);
+
+            var step = lastLine(bot.answer("alice", "diagnose"));
+
+            assertThat(step).isEqualTo("replace member 10.0.1.2,10.0.1.4");
+            assertThat(follows(bot, step)).startsWith("done: ").contains("5 voters, 5 healthy");
+        }
+    }
+
+    @Test
+    void the_member_that_only_needs_a_start_comes_before_a_replacement_that_it_would_block() throws InterruptedException {
+        try (var bot = new RehearsalBot(5)) {
+            bot.cluster.wipe(2);
+            bot.cluster.kill(4);
+
+            var answer = bot.answer("alice", "diagnose");
+
+            assertThat(lastLine(answer)).isEqualTo("start member 10.0.1.4");
+            assertThat(answer).doesNotContain("replace member");
+            assertThat(follows(bot, lastLine(answer))).startsWith("done: ");
+            assertThat(lastLine(bot.answer("alice", "diagnose"))).isEqualTo("replace member 10.0.1.2");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"diagnose", "health", "recover cluster", "remove member 10.0.1.2" + WHY, "restart members" + WHY})
+    void every_answer_about_a_lost_quorum_has_the_same_step(String words) throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.cluster.wipe(3);
+
+            assertThat(bot.answer("alice", words)).contains("recover cluster from 10.0.1.1").doesNotContain("Ask `diagnose`");
+        }
+    }
+
+    @Test
+    void members_that_began_anew_have_no_data_although_they_are_only_stopped() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.comeBackAt(1, List.of(2, 3));
+            List.of(2, 3).forEach(bot.cluster::kill);
+
+            var answer = bot.answer("alice", "diagnose");
+
+            assertThat(answer).contains("the data on 10.0.1.2 and 10.0.1.3 is gone").doesNotContain("start member");
+            assertThat(lastLine(answer)).isEqualTo("recover cluster from 10.0.1.1");
+            assertThat(follows(bot, lastLine(answer))).startsWith("done: ").contains("3 voters, 3 healthy");
+        }
+    }
+
+    @Test
+    void a_majority_that_is_away_gets_a_question_and_a_recovery_that_is_accepted() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            List.of(2, 3).forEach(bot.cluster::powerOff);
+
+            var answer = bot.answer("alice", "diagnose");
+
+            assertThat(answer).containsSubsequence("Is one of 10.0.1.2 and 10.0.1.3 coming back?", "If so: Check the power", "If not: ");
+            assertThat(lastLine(answer)).isEqualTo("recover cluster from 10.0.1.1 lost 10.0.1.2,10.0.1.3");
+            assertThat(follows(bot, lastLine(answer))).startsWith("done: ");
+        }
+    }
+
+    @Test
+    void a_restore_without_a_source_gets_the_whole_command() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            assertThat(bot.refusal("alice", "restore cluster")).contains("I have no snapshot of this cluster.");
+            follows(bot, "save snapshot");
+
+            assertThat(bot.refusal("alice", "restore cluster")).contains("`restore cluster from latest`");
+            assertThat(bot.refusal("alice", "recover cluster"))
+                    .contains("has not lost its quorum")
+                    .doesNotContain("`recover cluster from 10.");
+        }
+    }
+
+    @Test
+    void what_a_refusal_needs_comes_before_the_cure() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.cluster.install(2, new Version(3, 7, 4));
+
+            assertThat(bot.answer("alice", "diagnose"))
+                    .containsSubsequence("etcd 3.7.4 is installed on 10.0.1.2", "Install 3.", "When that is done", "replace member 10.0.1.2");
+        }
+    }
+
+    @Test
+    void a_refusal_does_not_name_a_command_that_would_be_refused_too() throws InterruptedException {
+        try (var bot = new RehearsalBot(5)) {
+            bot.cluster.wipe(2);
+            bot.cluster.powerOff(4);
+
+            assertThat(bot.refusal("alice", "replace member 10.0.1.2" + WHY))
+                    .doesNotContain("replace member 10.0.1.2,10.0.1.4")
+                    .contains("Is 10.0.1.4 coming back?", "`remove member 10.0.1.4`");
+        }
+    }
+
+    @Test
+    void a_run_that_halts_for_a_host_asks_whether_it_comes_back_and_leaves_its_undo_out_at_once() throws InterruptedException {
+        try (var bot = new RehearsalBot(3)) {
+            bot.cluster.wipe(2);
+            bot.interceptor.before("Start", () -> bot.cluster.powerOff(2));
+
+            assertThat(follows(bot, "replace member 10.0.1.2")).containsSubsequence("Is 10.0.1.2 coming back?", "`retry ", "If not: ", "`abort ");
+            for (var aborts = 0; aborts < 2; aborts++) {
+                var told = bot.told();
+                bot.says("bob", "abort");
+                bot.outcomeAfter(told);
+            }
+
+            assertThat(bot.record()).hasAtLeastOneElementOfType(RunEvent.Skipped.class).last().isInstanceOf(RunEvent.Closed.class);
+            assertThat(bot.answer("alice", "diagnose")).contains("A plan that did not finish has left 10.0.1.2 out of the cluster.");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(BotCommand.Verb.class)
+    void the_grammar_understands_each_command_that_can_be_advised(BotCommand.Verb verb) {
+        var grammar = new Grammar(Runbooks.all());
+
+        assertThat(Stream.of(
+                        new BotCommand(verb, "", ""),
+                        new BotCommand(verb, "abcdef12", ""),
+                        new BotCommand(verb, "node4", "10.0.1.4")))
+                .map(command -> grammar.parse(command.typed()))
+                .anyMatch(parsed -> !(parsed instanceof ParsedCommand.NotUnderstood));
+    }
+}
