@@ -51,7 +51,7 @@ record DataCures(ExaminedHost host) {
     /// Whether a recovery or a restore is needed depends on all members, so [LostQuorum] says that.
     private Finding withoutQuorum(Finding finding) {
         if (host.seen().endpoints().size() > 1) {
-            return finding.meaning("This member cannot help to form a quorum. Do not start etcd there: members without data could found a new, empty cluster.");
+            return finding.meaning("This member cannot help to form a quorum. Keep etcd stopped there" + host.unit().filter(unit -> !unit.stopped()).map(unit -> " (`" + unit.stopCommand() + "`)").orElse("") + ", because members without data could found a new, empty cluster.");
         }
         var snapshot = host.seen().snapshot();
         return finding.meaning("I know no other member that has the data, and a restart does not help."

@@ -87,10 +87,10 @@ final class Asks {
             tell(incoming, refusal);
             return;
         }
-        var seen = look(queue, wanted);
+        var attempt = plan(wanted, person.map(Person::name).orElse("nobody"), queue, look(queue, wanted));
         var denials = new EarlierDenials(ledger, parts.clock());
-        switch (supplied.on(plan(wanted, person.map(Person::name).orElse("nobody"), queue, seen))) {
-            case Refusal refusal -> explain(incoming, refusal, queue, seen, person.isPresent());
+        switch (supplied.on(attempt.planned())) {
+            case Refusal refusal -> explain(incoming, refusal, queue, attempt.seen(), person.isPresent());
             case Plan plan when wanted.preview() -> preview(incoming, denials.on(plan, incoming.text()));
             case Plan plan -> propose(incoming, denials.on(plan, incoming.text()), queue);
         }
@@ -125,9 +125,9 @@ final class Asks {
     }
 
     private void explain(Incoming incoming, Refusal refusal, RunQueue queue, ClusterState look, boolean mayReadLogs) {
-        var inventory = queue.cluster().inventory();
-        var seen = OpenRuns.in(past().recall(look, inventory), ledger);
-        var advisor = new Advisor(planning.of(inventory), seen);
+        
+        var seen = OpenRuns.in(look, ledger);
+        var advisor = new Advisor(planning.of(queue.cluster().inventory()), seen);
         var advice = advisor.advice();
         var findings = advice.findings().stream()
                 .filter(Finding::matters)
@@ -136,15 +136,14 @@ final class Asks {
         notifier.tell(incoming.place(), new Notice.Refused(advisor.completed(refusal, advice), Notice.Audience.ROOM, findings));
     }
 
-    private FurthestSeen past() {
-        return new FurthestSeen(parts.store().sightings(), ledger.lineages());
-    }
+    
 
-    Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue) throws InterruptedException {
-        return plan(wanted, asker, queue, look(queue, wanted));
-    }
+    
 
-    private Planned plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue, ClusterState seen)
+    /// `seen` is the look with all that was read for the runbook.
+    private record Attempt(Planned planned, ClusterState seen) {}
+
+    private Attempt plan(ParsedCommand.Wanted wanted, String asker, RunQueue queue, ClusterState seen)
             throws InterruptedException {
         var runbook = planning.runbook(wanted);
 
@@ -152,13 +151,13 @@ final class Asks {
             doubles.compare(queue, seen.fingerprint());
             var taken = doubles.taken(queue, seen.fingerprint());
             if (taken.isPresent()) {
-                return taken.get();
-            }
-        }
-        var remembered = past().in(seen, queue.cluster().inventory());
+                return new Attempt(taken.get(), seen);
+}
+}
+        var remembered = new FurthestSeen(parts.store().sightings(), ledger.lineages()).in(seen, queue.cluster().inventory());
         var objection = Planning.objection(runbook, queue.cluster().inventory(), remembered);
         if (objection.isPresent()) {
-            return objection.get();
+            return new Attempt(objection.get(), remembered);
         }
         var ask = new Ask(
                 wanted.runbook(),
@@ -179,9 +178,7 @@ final class Asks {
                         .decide(new ProvenRestore(seen)
                                 .on(new PlanCauses(runbook, hashed, Findings.in(hashed)).on(plan)))
                 : planned;
-        return tried instanceof Plan plan && !wanted.preview()
-                ? new SnapshotSpace(parts.store().disk()).checked(plan, seen)
-                : tried;
+        return new Attempt(tried instanceof Plan plan && !wanted.preview() ? new SnapshotSpace(parts.store().disk()).checked(plan, seen) : tried, hashed);
     }
 
     

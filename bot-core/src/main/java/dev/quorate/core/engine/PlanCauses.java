@@ -2,6 +2,7 @@ package dev.quorate.core.engine;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.finding.Cure;
 import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.FindingText;
 import dev.quorate.core.finding.Layer;
@@ -11,6 +12,7 @@ import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.question.NamedHost;
 import java.util.List;
 import java.util.Optional;
+
 /// Puts on a plan's card why it is needed, or which milder cure fits. A person may ask for any plan; whoever approves
 /// it should know what the bot would have advised.
 
@@ -39,7 +41,7 @@ record PlanCauses(Runbook runbook, ClusterState seen, List<Finding> findings) {
     }
 
     private boolean advisesIt(Finding finding) {
-        return finding.commands().stream()
+        return finding.keeping(Cure.Command.class::isInstance).commands().stream()
                 .anyMatch(command -> command.startsWith(runbook.phrase().head()));
     }
 
@@ -50,6 +52,11 @@ record PlanCauses(Runbook runbook, ClusterState seen, List<Finding> findings) {
         }
         return first.layer() == Layer.DATA || first.cures().isEmpty()
                 ? Plan.CAUSE + first.summary()
-                : Plan.MILDER + first.summary() + " " + FindingText.firstCure(first);
+                : Plan.MILDER + first.summary() + " " + FindingText.firstCure(mildest(first));
+    }
+
+    /// Whoever asks for the plan has answered the question with no, so the other answer is the milder one.
+    private static Finding mildest(Finding finding) {
+        return finding.cures().getFirst() instanceof Cure.Choice choice ? finding.withCures(choice.yes()) : finding;
     }
 }

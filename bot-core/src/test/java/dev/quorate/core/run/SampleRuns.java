@@ -78,6 +78,7 @@ public final class SampleRuns {
             case "resumed" -> List.of(new RunEvent.Resumed("bob"));
             case "retry" -> List.of(new RunEvent.RetryAsked("bob"));
             case "abort" -> List.of(new RunEvent.AbortAsked("bob"));
+            case "skipped" -> List.of(new RunEvent.Skipped(mark));
             case "parked" -> List.of(new RunEvent.Parked("Nothing has been changed."));
             case "rebooted" ->
                 List.of(

@@ -2,7 +2,6 @@ package dev.quorate.runbooks.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Notice;
 import dev.quorate.core.run.RunState;
 import dev.quorate.runbooks.stage.RehearsalBot;
@@ -80,9 +79,7 @@ final class TiredWordsTest {
     @CsvSource({"recover cluster, recover", "restore cluster because the keys are gone, restore"})
     void a_recovery_without_a_source_takes_a_look_and_is_no_success(String typed, String verb)
             throws InterruptedException {
-        var report = ((Notice.Reported) bot.reply("alice", typed)).report();
-        assertThat(report.text()).startsWith("I planned nothing. `" + verb + " cluster from` needs a source");
-        assertThat(report.verdict()).isEqualTo(Report.Verdict.UNHEALTHY);
+        assertThat(bot.refusal("alice", typed)).contains("`" + verb + " cluster from` needs a source");
         assertThat(bot.journal.runs()).isEmpty();
     }
 

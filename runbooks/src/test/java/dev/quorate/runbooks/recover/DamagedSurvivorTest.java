@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.SceneHost;
 import dev.quorate.core.cluster.Snapshot;
 import dev.quorate.core.cluster.Symptoms;
+import dev.quorate.core.detect.Findings;
 import dev.quorate.core.plan.Refusal;
 import dev.quorate.runbooks.stage.RunbookCall;
 import java.util.List;
@@ -30,6 +31,7 @@ class DamagedSurvivorTest {
                 .isInstanceOfSatisfying(
                         Refusal.class,
                         refusal -> assertThat(refusal.text())
-                                .contains("its database is damaged", "`restore cluster from latest`"));
+                                .contains("its database is damaged"));
+        assertThat(Findings.in(scene.state()).getFirst().commands()).containsExactly("restore cluster from latest");
     }
 }

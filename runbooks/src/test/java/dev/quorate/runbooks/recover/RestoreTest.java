@@ -257,7 +257,7 @@ class RestoreTest {
                 }
             }
             var refusal = bot.refusal("alice", LATEST);
-            var offered = refusal.substring(refusal.indexOf("`restore cluster") + 1, refusal.lastIndexOf('`'));
+            var offered = refusal.substring(refusal.lastIndexOf("`restore cluster") + 1, refusal.lastIndexOf('`'));
 
             var told = bot.told();
             bot.runs(offered);
