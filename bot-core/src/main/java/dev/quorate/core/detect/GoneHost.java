@@ -23,7 +23,7 @@ final class GoneHost {
 
     static List<Cure> bringingBack(List<Address> hosts) {
         return List.of(new Cure.ByHand("Check the power and the network of " + LostQuorum.names(hosts)
-                + ", as in the console of the hypervisor or cloud."));
+                + ", as in the console of the hypervisor or cloud. If a host has a new address, put that into `endpoints` in my configuration."));
     }
 
     /// There is no choice without a quorum, where [LostQuorum] asks, or if the member lives or its data was seen at

@@ -41,7 +41,7 @@ record PlanCauses(Runbook runbook, ClusterState seen, List<Finding> findings) {
     }
 
     private boolean advisesIt(Finding finding) {
-        return finding.keeping(Cure.Command.class::isInstance).commands().stream()
+        return finding.commands().stream()
                 .anyMatch(command -> command.startsWith(runbook.phrase().head()));
     }
 

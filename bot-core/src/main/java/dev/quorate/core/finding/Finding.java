@@ -75,9 +75,9 @@ public record Finding(
         return new Finding(code, severity, subject, summary, own, meaning, cures);
     }
 
-    /// The commands of the chat among its cures.
+    /// The commands of the chat among its cures. Those that depend on a question are left out, so they get no button.
     public List<String> commands() {
-        return plainCures().stream().filter(Cure.Command.class::isInstance)
+        return cures.stream().filter(Cure.Command.class::isInstance)
                 .flatMap(cure -> cure.lines().stream())
                 .toList();
     }

@@ -63,7 +63,7 @@ public record RecoverySource(Kind kind) implements Question {
     public Refusal refusal(ClusterState seen, Planner planner, Advice advice) {
         var what = "I planned nothing for " + seen.name() + ".";
         var why = "`" + kind.words + " from` needs a source: " + kind.source;
-        var isNextStep = advice.commands().stream().anyMatch(command -> command.startsWith(kind.words));
+        var isNextStep = advice.rows().stream().map(Report.Row::text).anyMatch(command -> command.startsWith(kind.words));
         var instead = isNextStep
                 ? "Ask " + BotCommand.DIAGNOSE + "."
                 : whole(seen).map(command -> offering(command, seen, planner)).orElse(

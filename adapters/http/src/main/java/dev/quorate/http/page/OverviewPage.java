@@ -198,7 +198,7 @@ record OverviewPage(
             case WAITING -> "Waiting for approval";
             case RUNNING -> "Running " + run.where();
             case STOPPED -> "Stopped at " + run.where();
-            case HALTED, STUCK -> "Needs a person at " + run.where();
+            case HALTED, HALTED_AGAIN, STUCK -> "Needs a person at " + run.where();
         };
         return state + ": " + run.title();
     }
