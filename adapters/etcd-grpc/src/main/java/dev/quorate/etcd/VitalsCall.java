@@ -22,6 +22,7 @@ record VitalsCall(
     Vitals at(Url endpoint, Set<Vitals.Part> parts, Duration within) {
         var deadline = Waits.deadline(within);
         var metrics = begin(parts.contains(Vitals.Part.METRICS), () -> metrics(endpoint, within));
+        var gateway = begin(parts.contains(Vitals.Part.GATEWAY), () -> gateway(endpoint, within));
         var denial = begin(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.denial(endpoint, within));
         var kubernetes = begin(parts.contains(Vitals.Part.KUBERNETES), () -> contents.hasKubernetes(endpoint, within));
         var usage = begin(
@@ -39,7 +40,8 @@ record VitalsCall(
                         result(port, deadline).orElseGet(Contact.Untried::new),
                         result(denial, deadline),
                         result(metrics, deadline).stream().toList())
-                .holding(new Contents(result(kubernetes, deadline), result(usage, deadline)));
+                .holding(new Contents(result(kubernetes, deadline), result(usage, deadline)))
+                .withGateway(result(gateway, deadline));
     }
 
     /// etcd asks for no login here.
@@ -48,6 +50,17 @@ record VitalsCall(
                 HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), calling.threads(), within)) {
             var text = http.getLong("/metrics").body();
             return Metrics.parse(clock.now(), text);
+        } catch (IOException | Trust.Unusable _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Asks what Patroni asks first. A gateway that wants a login is there too.
+    private Optional<Boolean> gateway(Url endpoint, Duration within) throws InterruptedException {
+        try (var http =
+                HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), calling.threads(), within)) {
+            return Optional.of(
+                    http.send("POST", "/v3/cluster/member/list", "{}").status() != 404);
         } catch (IOException | Trust.Unusable _) {
             return Optional.empty();
         }

@@ -1,6 +1,8 @@
 package dev.quorate.host;
 
+import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.ContainerRun;
+import dev.quorate.core.cluster.EtcdCommand;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.HostView;
@@ -18,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 /// The visit that examines a host: one run of examine.sh, for the unit and the files that a look has found.
 
 record Exam(HostView.Reached host, Redaction redaction) {
@@ -52,7 +55,9 @@ record Exam(HostView.Reached host, Redaction redaction) {
                         .orElse(""),
                 Long.toString(unit.map(UnitFacts::mainPid).orElse(0L)),
                 ports(),
-                container()));
+                container(),
+                peerPorts(),
+                setup()));
         arguments.addAll(new TreeSet<>(certificates().values()));
         return Command.of(Script.EXAMINE, arguments.toArray(String[]::new))
                 .withLogIn(unit.flatMap(UnitFacts::walDirectory)
@@ -66,6 +71,32 @@ record Exam(HostView.Reached host, Redaction redaction) {
                         setting("ETCD_LISTEN_PEER_URLS").orElse(":2380"),
                         setting("ETCD_LISTEN_METRICS_URLS").orElse(""))
                 .flatMap(urls -> PORT.matcher(urls).results().map(port -> port.group(1)))
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    private String peerPorts() {
+        return PORT.matcher(setting("ETCD_LISTEN_PEER_URLS").orElse(":2380"))
+                .results()
+                .map(port -> port.group(1))
+                .distinct()
+                .collect(Collectors.joining(" "));
+    }
+
+    /// The files that a start of etcd reads.
+    private String setup() {
+        return host.unit().stream()
+                .flatMap(unit -> Stream.of(
+                        EtcdCommand.of(unit).filter(_ -> unit.container().isEmpty()).map(EtcdCommand::program).stream(),
+                        unit.isPod() ? Stream.of(Container.MANIFEST) : Stream.of(unit.fragmentPath(), unit.script()),
+                        unit.dropIns().stream().map(HostView.DropIn::path),
+                        unit.environmentFiles().stream(),
+                        unit.configFile().map(HostView.ConfigFile::path).stream(),
+                        certificates().values().stream(),
+                        named(unit, "ETCD_KEY_FILE", "client-transport-security.key-file").stream(),
+                        named(unit, "ETCD_PEER_KEY_FILE", "peer-transport-security.key-file").stream()))
+                .flatMap(paths -> paths)
+                .filter(path -> path.matches("/[\\w./@:+-]{1,300}"))
                 .distinct()
                 .collect(Collectors.joining(" "));
     }

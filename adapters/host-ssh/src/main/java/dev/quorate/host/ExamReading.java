@@ -4,11 +4,13 @@ import dev.quorate.core.cluster.CertificateChain;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
 import dev.quorate.core.cluster.HostExam.Role;
+import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.redaction.Redaction;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ record ExamReading(Report report, Redaction redaction) {
     private static final Pattern DISK = Pattern.compile((NUMBER + "\\s").repeat(5) + "(/\\S*) (\\S+) (\\S+)");
 
     private static final Pattern FILE = Pattern.compile("(?m)^" + NUMBER + " (/.{1,300})$");
+    private static final Pattern DATED = Pattern.compile("(?m)^(\\d{1,11}) " + NUMBER + " (/.{1,300})$");
     private static final Pattern LIMIT = Pattern.compile("(?m)^([A-Za-z.]{1,20})=" + NUMBER + "$");
     private static final Pattern ADDRESS = Pattern.compile(" inet6? ([0-9a-f.:]{2,45})");
     private static final Pattern LISTENER =
@@ -33,21 +36,39 @@ record ExamReading(Report report, Redaction redaction) {
 
     HostExam exam(Map<Role, String> certificateFiles) {
         return new HostExam(
-                new ExamLog(report, redaction).lines(),
-                certificates(certificateFiles),
-                report.values("disk").stream()
-                        .distinct()
-                        .flatMap(disk -> disk(disk).stream())
-                        .toList(),
-                files(String.join("\n", report.values("files"))),
-                memory(),
-                process(),
-                all(ADDRESS, "addresses").map(found -> found.group(1)).toList(),
-                all(LISTENER, "listeners")
-                        .map(found -> new HostExam.Listener(
-                                Integer.parseInt(found.group(1)), number(found, 3), redaction.line(found.group(2))))
-                        .distinct()
-                        .toList());
+                        new ExamLog(report, redaction).lines(),
+                        certificates(certificateFiles),
+                        report.values("disk").stream()
+                                .distinct()
+                                .flatMap(disk -> disk(disk).stream())
+                                .toList(),
+                        files(String.join("\n", report.values("files"))),
+                        memory(),
+                        process(),
+                        all(ADDRESS, "addresses").map(found -> found.group(1)).toList(),
+                        all(LISTENER, "listeners")
+                                .map(found -> new HostExam.Listener(
+                                        Integer.parseInt(found.group(1)),
+                                        number(found, 3),
+                                        redaction.line(found.group(2))))
+                                .distinct()
+                                .toList())
+                .with(timeline(), PeerConnections.in(report.text("connections")));
+    }
+
+    private HostTimes timeline() {
+        var files = new HashMap<String, HostTimes.File>();
+        all(DATED, "setup")
+                .forEach(file -> files.put(
+                        file.group(3), new HostTimes.File(Instant.ofEpochSecond(number(file, 1)), number(file, 2))));
+        return new HostTimes(
+                seconds("clock").flatMap(now -> seconds("age").map(age -> Instant.ofEpochSecond(now - age))),
+                seconds("ready").map(Instant::ofEpochSecond),
+                files);
+    }
+
+    private Optional<Long> seconds(String key) {
+        return all(Pattern.compile("(?m)^ *(\\d{1,11})$"), key).findFirst().map(found -> number(found, 1));
     }
 
     private Map<Role, Symptoms.Certificate> certificates(Map<Role, String> files) {

@@ -1,11 +1,11 @@
-# examine.sh UNIT DIRECTORY PID PORTS CONTAINER [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
+# examine.sh UNIT DIRECTORY PID PORTS CONTAINER PEER-PORTS FILES [CERTIFICATE...]: what may explain why etcd ails here. Changes nothing.
 # An empty argument is "not known". CONTAINER is an engine, perhaps with a name, whose log is not in the journal.
 # Prints pairs of NUL-ended texts, as look.sh does. Whatever may hang has a time limit, and the data's disk comes last.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin:/opt/bin; export PATH
 LC_ALL=C; export LC_ALL
 set -u
-unit=$1 directory=$2 pid=$3 ports=$4 container=$5
-shift 5
+unit=$1 directory=$2 pid=$3 ports=$4 container=$5 peer_ports=$6 setup=$7
+shift 7
 
 say() { printf '%s\0' "$@"; }
 briefly() { timeout -k 0.2 "$@" 2>/dev/null; }
@@ -13,16 +13,21 @@ journal() { briefly 1 journalctl --quiet --no-pager --all --output=short-unix "$
 
 # The last lines of a log whose text begins after WORDS words. One crash of a Go program prints hundreds of stack frames;
 # only the first of the database library in the crashed goroutine is kept, since it tells a damaged file from a bug. A long
-# line is cut between two words, so that no half of a secret is left, which nobody would recognize.
+# line is cut between two words, so that no half of a secret is left, which nobody would recognize. The line with
+# which etcd last ended stays until etcd is ready again, and so does the mark of the start that followed it.
 digest() { # WORDS LINES
-  tr -d '\000' | awk -v words="$1" '
+  tr -d '\000' | awk -v words="$1" -v lines="$2" '
     { text = $0; for (i = 0; i < words; i++) sub(/^[^ ]* ?/, "", text) }
     text ~ /^(panic|fatal error|unexpected fault)/ { crashed = 2 }
     crashed && text ~ /^goroutine [0-9]/ { crashed-- }
-    crashed && text ~ /^[^ (]*\/b?bolt[.\/]/ { crashed = 0; print; next }
+    crashed && text ~ /^[^ (]*\/b?bolt[.\/]/ { crashed = 0; kept[++n] = $0; next }
     /^[ \t]/ || text ~ /^([ \t]|$|goroutine [0-9]|created by |runtime stack:|[a-z0-9]+ +0x[0-9a-f]+$|[^ ]+\(.*\)$)/ { next }
     length > 1200 { $0 = substr($0, 1, 1200); sub(/[^ ,]*$/, "") }
-    { print }' | tail -n "$2" | tail -c 150000
+    { kept[++n] = $0 }
+    text ~ /"level":"(fatal|panic)"| C \| |^(panic|fatal error): |has been permanently removed/ { fatal = n; start = 0 }
+    fatal && text ~ /^Start(ing|ed) |"Running: "|etcd Version: / && !start { start = n }
+    text ~ /ready to serve client requests/ { fatal = start = 0 }
+    END { for (i = 1; i <= n; i++) if (i > n - lines || i == fatal || i == start) print kept[i] }' | tail -c 150000
 }
 
 # kubelet keeps a file for the running container and one for the container before it.
@@ -59,6 +64,11 @@ logs() {
     *)
       own=$(journal --lines=1500 --unit="$unit" | digest 3 300)
       say journal "$own"
+      case $pid:$own in
+        *'ready to serve client requests'*) ;;
+        0:*) say ready "$(briefly 0.5 journalctl --quiet --no-pager --output=short-unix --unit="$unit" --reverse --lines=1 \
+          --grep='ready to serve client requests' | cut -d . -f 1)" ;;
+      esac
       # With the journal as its log driver, a container's lines are there already.
       case $own in *'"caller":"'*) ;; *) [ -z "$container" ] || container_log ;; esac
       ;;
@@ -84,6 +94,12 @@ process() {
   group=/sys/fs/cgroup$(sed -n 's/^0:://p' "/proc/$pid/cgroup")
   say group "$(cat "$group/cgroup.events" "$group/cpu.stat" "$group/cpu.max" 2>/dev/null)"
   say limits "memory.max=$(cat "$group/memory.max" 2>/dev/null)"
+}
+
+connections() {
+  filter=
+  for port in $peer_ports; do filter="${filter:+$filter or }sport = :$port or dport = :$port"; done
+  [ -z "$filter" ] || say connections "$(briefly 1 ss -Htin "( $filter )" | head -n 400)"
 }
 
 # The usual suspects are searched first, because the time may not be enough for a whole disk.
@@ -124,6 +140,9 @@ case $unit in
   *) say limits "$(briefly 1 systemctl show --property=MemoryMax,MemoryLimit,LimitDATA,LimitAS -- "$unit")" ;;
 esac
 process
+connections
+# shellcheck disable=SC2086  # names without blanks
+say age "$(ps -o etimes= -p 1 2>/dev/null)" setup "$(briefly 1 stat -L -c '%Z %s %n' -- /etc/hosts $setup)"
 [ -n "$directory" ] || exit 0
 known=none wal=${QUORATE_WAL:-$directory/member/wal}
 disk "$directory"

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.EtcdProcess;
+import dev.quorate.core.cluster.HostTimes;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
+import dev.quorate.core.cluster.PeerConnection;
 import dev.quorate.core.redaction.Redaction;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +65,46 @@ final class ExamTest {
                 .containsExactly(
                         "T stderr F unexpected fault address 0x7f5c",
                         "T stderr F go.etcd.io/bbolt.(*DB).page(0xc0, 0x2)");
+    }
+
+    @Test
+    void the_fatal_line_outlasts_a_talkative_start_until_etcd_is_ready() throws Exception {
+        var crash = "panic: no\nStarting etcd...\n" + "waiting\n".repeat(9);
+        var log = Files.writeString(temporary.resolve("log"), crash);
+        assertThat(run("digest 0 1 < " + log).lines()).containsExactly("panic: no", "Starting etcd...", "waiting");
+
+        Files.writeString(log, crash + "ready to serve client requests\nserving\n");
+        assertThat(run("digest 0 1 < " + log).lines()).containsExactly("serving");
+    }
+
+    @Test
+    void connections_and_the_times_of_files_are_read() {
+        var exam = exam(
+                "clock",
+                "1000",
+                "age",
+                "  100",
+                "ready",
+                "950",
+                "setup",
+                "960 12 /etc/default/etcd",
+                "connections",
+                """
+                ESTAB 0      289071 [::ffff:10.0.1.1]:2380  [::ffff:10.0.1.3]:59232
+                \t bbr rto:6528 backoff:5 mss:1448 pmtu:1500 lastack:9592 unacked:45 retrans:1/7 notsent:224559
+                ESTAB 0      0               10.0.1.1:38474          10.0.1.2:2380\s
+                \t bbr rto:204 mss:1448 pmtu:1500 lastack:344
+                """);
+
+        assertThat(exam.connections())
+                .containsExactly(
+                        new PeerConnection("10.0.1.3", 1500, 45, 64_512, 5, Duration.ofMillis(9592)),
+                        new PeerConnection("10.0.1.2", 1500, 0, 0, 0, Duration.ofMillis(344)));
+        assertThat(exam.timeline())
+                .isEqualTo(new HostTimes(
+                        Optional.of(Instant.ofEpochSecond(900)),
+                        Optional.of(Instant.ofEpochSecond(950)),
+                        Map.of("/etc/default/etcd", new HostTimes.File(Instant.ofEpochSecond(960), 12))));
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 ///   folder and etcd's manifest
 /// - `addresses`: the host's own IP addresses
 /// - `listeners`: who listens at the ports that etcd's settings name
+/// - `connections`: those to and from its peer port
 
 public record HostExam(
         List<LogLine> log,
@@ -26,7 +27,9 @@ public record HostExam(
         Optional<EtcdProcess> process,
         List<String> addresses,
         List<Listener> listeners,
-        Optional<StartTrial> nextStart) {
+        Optional<StartTrial> nextStart,
+        HostTimes timeline,
+        List<PeerConnection> connections) {
 
     public HostExam {
         log = List.copyOf(log);
@@ -35,6 +38,31 @@ public record HostExam(
         files = List.copyOf(files);
         addresses = List.copyOf(addresses);
         listeners = List.copyOf(listeners);
+        connections = List.copyOf(connections);
+    }
+
+    public HostExam(
+            List<LogLine> log,
+            Map<Role, Symptoms.Certificate> certificates,
+            List<FileSystem> disks,
+            List<SizedFile> files,
+            Optional<Memory> memory,
+            Optional<EtcdProcess> process,
+            List<String> addresses,
+            List<Listener> listeners,
+            Optional<StartTrial> nextStart) {
+        this(
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                HostTimes.UNKNOWN,
+                List.of());
     }
 
     public HostExam(
@@ -54,25 +82,73 @@ public record HostExam(
     }
 
     public HostExam with(Map<Role, Symptoms.Certificate> found) {
-        return new HostExam(log, found, disks, files, memory, process, addresses, listeners, nextStart);
+        return new HostExam(
+                log, found, disks, files, memory, process, addresses, listeners, nextStart, timeline, connections);
     }
 
     public HostExam with(FileSystem disk) {
-        return new HostExam(log, certificates, List.of(disk), files, memory, process, addresses, listeners, nextStart);
+        return new HostExam(
+                log,
+                certificates,
+                List.of(disk),
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections);
     }
 
     public HostExam with(StartTrial tried) {
-        return new HostExam(log, certificates, disks, files, memory, process, addresses, listeners, Optional.of(tried));
+        return new HostExam(
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                process,
+                addresses,
+                listeners,
+                Optional.of(tried),
+                timeline,
+                connections);
     }
 
     public HostExam with(Memory found) {
         return new HostExam(
-                log, certificates, disks, files, Optional.of(found), process, addresses, listeners, nextStart);
+                log,
+                certificates,
+                disks,
+                files,
+                Optional.of(found),
+                process,
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections);
     }
 
     public HostExam with(EtcdProcess found) {
         return new HostExam(
-                log, certificates, disks, files, memory, Optional.of(found), addresses, listeners, nextStart);
+                log,
+                certificates,
+                disks,
+                files,
+                memory,
+                Optional.of(found),
+                addresses,
+                listeners,
+                nextStart,
+                timeline,
+                connections);
+    }
+
+    public HostExam with(HostTimes found, List<PeerConnection> open) {
+        return new HostExam(
+                log, certificates, disks, files, memory, process, addresses, listeners, nextStart, found, open);
     }
 
     /// What a certificate file is used for. Of a file with several authorities, the one that lasts longest counts.

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /// - `samples`: of the member's metrics, the oldest first; at most two
 /// - `peerPort`: what the member's peer port shows
 /// - `resampled`: whether a second sample was tried, so that missing metrics are no accident
+/// - `gateway`: whether the member serves its JSON gateway, if that was tried
 public record Vitals(
         Credentials credentials,
         Contact clientPort,
@@ -18,7 +19,8 @@ public record Vitals(
         List<Metrics> samples,
         Contact peerPort,
         boolean resampled,
-        Contents contents) {
+        Contents contents,
+        Optional<Boolean> gateway) {
 
     public static final Vitals NONE = new Vitals(Credentials.NONE, new Contact.Untried(), Optional.empty(), List.of());
 
@@ -30,6 +32,7 @@ public record Vitals(
         HANDSHAKE,
         DENIAL,
         METRICS,
+        GATEWAY,
         /// Whether Kubernetes keeps its data there.
         KUBERNETES,
         /// What fills the database. The member sends all of it for that.
@@ -61,13 +64,28 @@ public record Vitals(
         this(credentials, clientPort, denial, samples, peerPort, resampled, Contents.UNKNOWN);
     }
 
+    public Vitals(
+            Credentials credentials,
+            Contact clientPort,
+            Optional<Denial> denial,
+            List<Metrics> samples,
+            Contact peerPort,
+            boolean resampled,
+            Contents contents) {
+        this(credentials, clientPort, denial, samples, peerPort, resampled, contents, Optional.empty());
+    }
+
     public Vitals holding(Contents found) {
-        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, found);
+        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, found, gateway);
+    }
+
+    public Vitals withGateway(Optional<Boolean> served) {
+        return new Vitals(credentials, clientPort, denial, samples, peerPort, resampled, contents, served);
     }
 
     /// Replaces the samples, for a decision that must rest on the newest.
     public Vitals sampled(List<Metrics> now) {
-        return new Vitals(credentials, clientPort, denial, now, peerPort, resampled, contents);
+        return new Vitals(credentials, clientPort, denial, now, peerPort, resampled, contents, gateway);
     }
 
     public Optional<Metrics> latest() {
@@ -93,11 +111,18 @@ public record Vitals(
     public Vitals completedBy(Vitals later) {
         var port = later.clientPort instanceof Contact.Untried ? clientPort : later.clientPort;
         return new Vitals(
-                later.credentials, port, later.denial.or(() -> denial), samples, peerPort, resampled, contents);
+                later.credentials,
+                port,
+                later.denial.or(() -> denial),
+                samples,
+                peerPort,
+                resampled,
+                contents,
+                gateway);
     }
 
     public Vitals showingPeers(Contact peer) {
-        return new Vitals(credentials, clientPort, denial, samples, peer, resampled);
+        return new Vitals(credentials, clientPort, denial, samples, peer, resampled).withGateway(gateway);
     }
 
     /// Returns this reading with the last sample of an earlier one, and its certificates if this has none.
@@ -111,6 +136,6 @@ public record Vitals(
     }
 
     public Vitals sampledAgain(List<Metrics> all, Contact peer) {
-        return new Vitals(credentials, clientPort, denial, all, peer, true, contents);
+        return new Vitals(credentials, clientPort, denial, all, peer, true, contents, gateway);
     }
 }

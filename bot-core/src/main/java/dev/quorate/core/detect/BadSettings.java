@@ -22,6 +22,9 @@ final class BadSettings implements HostCause {
             "(error verifying|failed to verify) flags|invalid (boolean )?value .{1,200} for (flag |-|ETCD_)"
                     + "|is not a valid flag|flag needs an argument|unexpected error (setting up|creating)"
                     + "|cannot listen on TLS for");
+    /// etcd 3.3 only says that its listener was closed.
+    private static final Pattern CIPHERS =
+            Pattern.compile("missing an HTTP/2-required|accept tcp \\S+ use of closed network connection");
     private static final Pattern NAMED = Pattern.compile("expected IP in URL for binding");
     private static final Pattern NOT_JOINING = Pattern.compile(
             "error validating peerURLs|couldn't find local name|--initial-cluster has .{1,300} but missing from"
@@ -76,6 +79,12 @@ final class BadSettings implements HostCause {
                         line -> cures.edit("correct or take out --" + line.group(1))))
                 .or(() -> list(host))
                 .or(() -> errors.find(
+                                CIPHERS,
+                                BAD_VALUE,
+                                _ -> "its cipher-suites lack the one that HTTP/2 requires",
+                                _ -> cures.edit("add TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 to cipher-suites"))
+                        .filter(_ -> lacksCipher(host)))
+                .or(() -> errors.find(
                         NAMED,
                         BAD_VALUE,
                         _ -> "a listen URL has a host name, and etcd needs an IP address there",
@@ -100,6 +109,13 @@ final class BadSettings implements HostCause {
         return isCopy
                 ? "take out the flag " + flag + ", which only repeats the variable,"
                 : "keep the value of " + flag + ", and take out the variable " + variable;
+    }
+
+    private static boolean lacksCipher(ExaminedHost host) {
+        return host.unit()
+                .flatMap(unit -> unit.setting("ETCD_CIPHER_SUITES"))
+                .filter(suites -> !suites.isEmpty() && !suites.contains("_WITH_AES_128_GCM_SHA256"))
+                .isPresent();
     }
 
     private static String unknown(ExaminedHost host, String flag) {

@@ -4,6 +4,7 @@ import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostExam.SizedFile;
 import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.finding.Code;
 import dev.quorate.core.finding.Cure;
@@ -14,10 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+
 /// kubelet does not start etcd's static pod: kubelet is down, or the manifest is missing or broken.
 
 final class BrokenKubelet implements HostCause {
-    private static final Pattern REJECTED = Pattern.compile("manifests/etcd");
+    /// Only what kubelet says when it lists the folder, and of the manifest itself. It also reads each file at the
+    /// moment of its creation, and then complains about a copy that is still empty.
+    private static final Pattern REJECTED = Pattern.compile("process manifest file.*manifests/etcd\\.yaml(?![\\w.~-])");
     private static final Pattern NO_IMAGE = Pattern.compile("ErrImage|ImagePullBackOff|InvalidImageName");
     private static final Pattern NO_CONTAINER =
             Pattern.compile("CreateContainer\\w*Error|RunContainerError|CreatePodSandbox");
@@ -26,7 +30,6 @@ final class BrokenKubelet implements HostCause {
     /// kubelet repeats its complaints about a pod several times a minute.
     private static final Duration RECENT = Duration.ofMinutes(1);
 
-    private static final String MEANING = "The member's data is not affected.";
     private static final Code DOWN = code(
             "kubelet-down",
             "No etcd pod runs, and kubelet restarts again and again.",
@@ -62,7 +65,7 @@ final class BrokenKubelet implements HostCause {
                                 host.address(),
                                 "etcd's pod does not run on " + host.address() + " because kubelet fails to start.")
                         .shownBy(line.clue())
-                        .meaning(MEANING)
+                        .meaning(meaning(host))
                         .curedBy(new Cure.ByHand(
                                 "On " + host.address() + ", fix what kubelet complains about. It then starts etcd.",
                                 "journalctl -u kubelet -n 30 --no-pager")))
@@ -130,13 +133,29 @@ final class BrokenKubelet implements HostCause {
 
     private static Optional<Finding> complaint(ExaminedHost host, LastStart recent, Pattern pattern, String why) {
         return recent.find(pattern)
-                .filter(_ -> !host.isStopped())
+                .filter(line -> !host.isStopped() && !hasStartedSince(line.line(), host))
                 .map(line -> manifest(host, why).shownBy(line.clue()).curedBy(correction(host)));
+    }
+
+    /// A container that has started since shows that kubelet got over it.
+    private static boolean hasStartedSince(LogLine complaint, ExaminedHost host) {
+        return new LastStart(host.seen().exam().log(host.address()))
+                .find(LastStart.RUNNING)
+                .filter(start -> start.line().at().isAfter(complaint.at()))
+                .isPresent();
     }
 
     private static Finding manifest(ExaminedHost host, String why) {
         return MANIFEST.on(host.address(), "etcd's pod does not run on " + host.address() + " because " + why + ".")
-                .meaning(MEANING);
+                .meaning(meaning(host));
+    }
+
+    private static String meaning(ExaminedHost host) {
+        return host.data()
+                .map(data -> data.tellsWhoItIs()
+                        ? "The member's data is not affected."
+                        : "Its data is gone too: " + data.path() + " holds no write-ahead log.")
+                .orElse("I cannot see the member's data without its manifest.");
     }
 
     private static Cure correction(ExaminedHost host) {

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 
 final class CannotListen implements HostCause {
     /// An address as etcd prints it, also IPv6, and its port.
-    private static final String LISTEN = "listen tcp[46]? \\[?([\\w.:-]{0,80}?)\\]?:(\\d{1,5}): bind: ";
+    static final String LISTEN = "listen tcp[46]? \\[?([\\w.:-]{0,80}?)\\]?:(\\d{1,5}): bind: ";
 
     static final Pattern TAKEN = Pattern.compile(LISTEN + "address already in use");
-    private static final Pattern NOT_OURS = Pattern.compile(LISTEN + "cannot assign requested address");
+
     private static final Pattern LOCKED = Pattern.compile(
             "file already locked|is flocked by another process|another etcd process is (using|running)");
     private static final Code PORT = new Code(
@@ -26,13 +26,7 @@ final class CannotListen implements HostCause {
             "etcd exits with \"address already in use\".",
             "Another process listens at one of its ports, often a second etcd.",
             "Stop that process.");
-    private static final Code ADDRESS = new Code(
-            "address-missing",
-            Layer.HOST,
-            Severity.WARNING,
-            "etcd exits with \"cannot assign requested address\".",
-            "A listen URL names an address that the host does not have.",
-            "Correct the URL, or give the host its address back.");
+
     private static final Code LOCK = new Code(
             "data-locked",
             Layer.HOST,
@@ -43,12 +37,12 @@ final class CannotListen implements HostCause {
 
     @Override
     public List<Code> codes() {
-        return List.of(PORT, ADDRESS, LOCK);
+        return List.of(PORT, LOCK);
     }
 
     @Override
     public Optional<Finding> on(ExaminedHost host) {
-        return port(host).or(() -> address(host)).or(() -> lock(host));
+        return port(host).or(() -> lock(host));
     }
 
     private static Optional<Finding> port(ExaminedHost host) {
@@ -85,27 +79,6 @@ final class CannotListen implements HostCause {
                 .flatMap(exam -> exam.listeners().stream())
                 .filter(listener -> listener.port() == Integer.parseInt(line.group(2)))
                 .findFirst();
-    }
-
-    private static Optional<Finding> address(ExaminedHost host) {
-        var own = host.exam().map(HostExam::addresses).orElse(List.of()).stream()
-                .filter(address -> !address.matches("127\\..*|::1|fe80:.*"))
-                .limit(5)
-                .toList();
-        var cures = new HostCures(host);
-        return new StartErrors(host)
-                .find(
-                        NOT_OURS,
-                        ADDRESS,
-                        line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
-                        _ -> cures.repair(
-                                "correct the listen URLs in " + cures.settings()
-                                        + ". Or, if the host has lost that address and no other host has it, give it"
-                                        + " back",
-                                "ip address"))
-                .map(found -> own.isEmpty()
-                        ? found
-                        : found.shownBy(host.read("The host has " + String.join(", ", own) + " now.")));
     }
 
     private static Optional<Finding> lock(ExaminedHost host) {

@@ -181,10 +181,18 @@ final class CertificateFit implements Detector {
                 .flatMap(HostExam::process)
                 .map(HostExam.EtcdProcess::started)
                 .orElse(Instant.MIN);
+        // A member that is turned away for its address only sees its connections closed.
+        var stranger = Pattern.compile("rejected connection.*tls: \\W{0,2}"
+                + Pattern.quote(member.host().value()) + "\\W{0,2} does not match any of");
+        var isStranger = member.others().stream()
+                .flatMap(other -> other.logged(stranger).stream())
+                .anyMatch(line -> line.at().isAfter(started));
         if (member.serves()
                 || member.isSilent(EndpointView.Silence.DENIED)
-                || member.logged(REFUSAL).stream().noneMatch(line -> line.at().isAfter(started))
-                || Stream.of(new CertificateDates(), new StaleCertificates())
+                || (!isStranger
+                        && member.logged(REFUSAL).stream()
+                                .noneMatch(line -> line.at().isAfter(started)))
+                || Stream.of(new CertificateDates(), new StaleCertificates(), new UnreadAuthority())
                         .flatMap(other -> other.in(seen).stream())
                         .anyMatch(Finding::matters)) {
             return Optional.empty();
@@ -201,8 +209,12 @@ final class CertificateFit implements Detector {
                         .limit(1)
                         .toList())
                 .curedBy(new Cure.ByHand(
-                        "Their logs give the reason after \"rejected connection\". Compare the certificate with their"
-                            + " --peer-cert-allowed-cn and --peer-crl-file, and with the address from which it calls.",
+                        isStranger
+                                ? "Have a certificate signed that names the address " + member.host()
+                                        + ", or let DNS resolve that address to a name that it has."
+                                : "Their logs give the reason after \"rejected connection\". Compare the certificate"
+                                        + " with their --peer-cert-allowed-cn and --peer-crl-file, and with the address"
+                                        + " from which it calls.",
                         peer.map(UsedCertificate::inspection).orElse(List.of()))));
     }
 

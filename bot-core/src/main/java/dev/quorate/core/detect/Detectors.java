@@ -41,7 +41,7 @@ public final class Detectors {
     }
 
     private static List<Detector> ofTheCluster() {
-        return List.of(new Quota(), new Growth(), new KnownBugs(), new DamagedSnapshot());
+        return List.of(new Quota(), new Growth(), new KnownBugs(), new DamagedSnapshot(), new GatewayOff());
     }
 
     private static List<Detector> ofHosts() {
@@ -49,6 +49,7 @@ public final class Detectors {
                 new UnreachableHost(),
                 new FirstCause(ofDownMembers()),
                 new UnheardReady.WhileUp(),
+                new DroppedPackets(),
                 new RunningBesideDisk(),
                 new RepairLeftovers(),
                 new NextStart(),
@@ -57,7 +58,7 @@ public final class Detectors {
     }
 
     private static List<Detector> ofCertificates() {
-        return List.of(new CertificateDates(), new CertificateFit(), new StaleCertificates());
+        return List.of(new CertificateDates(), new CertificateFit(), new UnreadAuthority(), new StaleCertificates());
     }
 
     /// What would stop a new member too comes before the data, and a mere start comes last.
@@ -72,8 +73,12 @@ public final class Detectors {
                 new OutOfMemory(),
                 new BadSettings(),
                 new CannotListen(),
+                new LostAddress(),
+                new RefusedDirectory(),
                 new MissingFiles(),
                 new UnfitVersion(),
+                new ProxiedPeers(),
+                new UnresolvedName(),
                 new BlockedPeerPort(),
                 new WipedData(),
                 new ForeignData(),

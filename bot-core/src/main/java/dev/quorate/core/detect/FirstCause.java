@@ -27,6 +27,7 @@ record FirstCause(List<HostCause> causes) implements Detector {
                 .flatMap(host -> causes.stream()
                         .flatMap(cause -> cause.on(host).stream())
                         .limit(1)
+                        .map(finding -> WhatChanged.beforeStart(finding, host))
 
                         // A fault on a spare host harms nobody yet.
                         .map(finding -> host.isMember() ? finding : finding.as(Severity.NOTE)))

@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 record LastStart(List<LogLine> lines) {
     private static final Duration JUST_BEGUN = Duration.ofSeconds(15);
     static final Pattern READY = Pattern.compile("ready to serve client requests");
+    static final Pattern RUNNING = Pattern.compile("\"Running: \"|etcd Version: ");
     private static final Pattern ENDED = Pattern.compile("[Mm]ain process exited|Failed with result");
 
     /// What marks a start, the most reliable first. A simple unit has no `Starting`, and a pod has no unit.
-    private static final List<Pattern> BEGINNINGS = Stream.of("^Starting ", "^Started ", "\"Running: \"|etcd Version: ")
+    private static final List<Pattern> BEGINNINGS = Stream.of("^Starting ", "^Started ", RUNNING.pattern())
             .map(Pattern::compile)
             .toList();
 

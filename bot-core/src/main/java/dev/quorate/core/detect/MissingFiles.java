@@ -21,6 +21,11 @@ final class MissingFiles implements HostCause {
     private static final Pattern NO_USER = Pattern.compile("status=217/USER");
     private static final Pattern NO_PROGRAM =
             Pattern.compile("Failed at step ([A-Z_]{2,30}) spawning " + StartErrors.PATH + ":");
+    private static final Pattern NO_DIRECTORY = Pattern.compile("status=200/CHDIR|Failed at step CHDIR");
+    private static final Pattern NO_SANDBOX = Pattern.compile("status=226/NAMESPACE|Failed at step NAMESPACE");
+    private static final Pattern OTHER_CPU = Pattern.compile("[Ee]xec format error");
+    private static final Pattern UNSUPPORTED_CPU =
+            Pattern.compile("without ETCD_UNSUPPORTED_ARCH=\\w+ set|ETCD_UNSUPPORTED_ARCH is not set");
     private static final Pattern NO_IMAGE = Pattern.compile(
             "pull access denied|manifest unknown|image not known|No such image|initializing source docker:");
     private static final Pattern NO_ACCESS =
@@ -43,8 +48,9 @@ final class MissingFiles implements HostCause {
     private static final Code PROGRAM = code(
             "cannot-run-program",
             "The unit fails before etcd logs a line.",
-            "The program, its image or its user is missing.",
-            "Install what is missing.");
+            "The program, its image, its user or a directory that the unit names is missing. Or the program does not"
+                    + " suit the CPU.",
+            "Install or create what is missing.");
 
     private static Code code(String id, String symptom, String cause, String cure) {
         return new Code(id, Layer.HOST, Severity.WARNING, symptom, cause, cure);
@@ -140,6 +146,28 @@ final class MissingFiles implements HostCause {
                         PROGRAM,
                         _ -> "its unit runs it as the user " + host.user() + ", and the host has no such user",
                         _ -> cures.edit("create that user, or correct User="))
+                .or(() -> errors.find(
+                        NO_DIRECTORY,
+                        PROGRAM,
+                        _ -> "systemd cannot enter the unit's working directory",
+                        _ -> cures.edit("create that directory for the user " + host.user()
+                                + ", or correct WorkingDirectory=")))
+                .or(() -> errors.find(
+                        NO_SANDBOX,
+                        PROGRAM,
+                        _ -> "systemd cannot set up the unit's mounts",
+                        _ -> cures.edit("create the path that the log names, or correct ReadWritePaths= and its like")))
+                .or(() -> errors.find(
+                        OTHER_CPU,
+                        PROGRAM,
+                        _ -> "its program is damaged, or built for another kind of CPU",
+                        _ -> cures.repair("install the etcd or the image that is built for this CPU", "uname -m")))
+                .or(() -> errors.find(
+                        UNSUPPORTED_CPU,
+                        PROGRAM,
+                        _ -> "this version runs on the host's kind of CPU only if it is told to",
+                        _ -> cures.edit(
+                                "set the variable ETCD_UNSUPPORTED_ARCH to the architecture that the log names")))
                 .or(() -> errors.find(
                         NO_PROGRAM,
                         PROGRAM,

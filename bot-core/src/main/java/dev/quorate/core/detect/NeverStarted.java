@@ -85,6 +85,10 @@ final class NeverStarted implements Detector {
 
     private static List<Finding> withoutQuorum(ClusterState seen) {
         var listed = seen.lastMemberList();
+        // A list that was read from a disk has no names, so it does not tell who has started.
+        if (listed.stream().noneMatch(Member::started)) {
+            return List.of();
+        }
         var started = listed.stream()
                 .filter(member -> member.voter() && member.started())
                 .toList();

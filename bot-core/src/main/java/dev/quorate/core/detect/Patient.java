@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Container;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Member;
@@ -52,18 +53,29 @@ record Patient(ClusterState seen, ClusterHealth health, EndpointView view) {
         return seen.unit(host());
     }
 
+    Optional<HostExam> exam() {
+        return seen.exam().of(host());
+    }
+
     Optional<EndpointView.Status> status() {
         return view instanceof EndpointView.Answered answered ? Optional.of(answered.status()) : Optional.empty();
     }
 
     Optional<MemberId> id() {
         return status().map(EndpointView.Status::memberId)
-                .or(() -> health instanceof ClusterHealth.Clear clear
-                        ? clear.members().stream()
-                                .filter(member -> member.isAt(host()))
-                                .map(Member::id)
-                                .findFirst()
-                        : Optional.empty());
+                .or(() -> memberList().stream()
+                        .filter(member -> member.isAt(host()))
+                        .map(Member::id)
+                        .findFirst());
+    }
+
+    /// Without a quorum, the last list that is known.
+    List<Member> memberList() {
+        return switch (health) {
+            case ClusterHealth.Clear clear -> clear.members();
+            case ClusterHealth.NoQuorum _ -> seen.lastMemberList();
+            case ClusterHealth.Blind _ -> List.of();
+        };
     }
 
     boolean answers() {

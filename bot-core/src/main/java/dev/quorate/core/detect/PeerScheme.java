@@ -3,9 +3,7 @@ package dev.quorate.core.detect;
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
-import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.HostView;
-import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.UnitUrls;
 import dev.quorate.core.cluster.Url;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// TLS was switched on or off in a member's settings, and the others still call it as the member list says. That list
 /// cannot be changed without a quorum, so the settings have to go back first.
@@ -76,16 +73,12 @@ final class PeerScheme implements Detector {
         return clue.map(found -> new Mismatch(member, own, found));
     }
 
-    /// Its peer URLs in the member list; none if no member tells that list.
+    /// Its peer URLs in the member list; none if no list is known.
     private static List<Url> listed(Patient member) {
-        var members = member.health() instanceof ClusterHealth.Clear clear
-                ? clear.members().stream()
-                : member.seen().answered().stream()
-                        .flatMap(view -> view.reading() instanceof EndpointView.NotCurrent(_, var list)
-                                ? list.stream()
-                                : Stream.<Member>empty());
+
         var id = id(member);
-        return members.filter(entry -> id.equals(Optional.of(entry.id())))
+        return member.memberList().stream()
+                .filter(entry -> id.equals(Optional.of(entry.id())))
                 .flatMap(entry -> entry.peerUrls().stream())
                 .distinct()
                 .toList();

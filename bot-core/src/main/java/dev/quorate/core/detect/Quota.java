@@ -66,14 +66,28 @@ final class Quota implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        if (!(seen.health() instanceof ClusterHealth.Clear health)
-                || health.healthyVoters().isEmpty()) {
-            return List.of();
-        }
-        var fullest = Patient.all(seen).stream()
+        return Patient.all(seen).stream()
                 .flatMap(member -> member.status().map(status -> new Database(member, status)).stream())
                 .max(Comparator.comparingDouble(Database::filled).thenComparingLong(Database::bytes))
-                .orElseThrow();
+                .map(fullest -> switch (seen.health()) {
+                    case ClusterHealth.Clear health ->
+                        health.healthyVoters().isEmpty() ? List.<Finding>of() : withQuorum(fullest, health);
+                    case ClusterHealth.NoQuorum _ -> withoutQuorum(fullest);
+                    case ClusterHealth.Blind _ -> List.<Finding>of();
+                })
+                .orElse(List.of());
+    }
+
+    /// A full database costs no quorum, and nothing can be freed without one.
+    private static List<Finding> withoutQuorum(Database fullest) {
+        return near(fullest, FREE_SPACE).stream()
+                .map(found -> found.as(Severity.NOTE)
+                        .keeping(_ -> false)
+                        .meaning(found.meaning() + " When the quorum is back, ask " + BotCommand.FREE_SPACE + "."))
+                .toList();
+    }
+
+    private static List<Finding> withQuorum(Database fullest, ClusterHealth.Clear health) {
         // `defragment cluster` declines where no member can be spared.
         var shrinking = health.quorum().failureTolerance() > 0 ? DEFRAGMENT : FREE_SPACE;
         var size = health.isFull()

@@ -38,10 +38,14 @@ final class StaleCertificates implements Detector {
     @Override
     public List<Finding> in(ClusterState seen) {
         var allServe = Patient.all(seen).stream().allMatch(Patient::serves);
+        // Where that keeps a member out, its finding has the order of the restarts.
+        var isKnown = !new UnreadAuthority().in(seen).isEmpty();
         return Patient.all(seen).stream()
                 .flatMap(member -> authority(member)
                         .or(() -> leaf(member))
-                        .map(why -> finding(member, why).as(allServe ? Severity.NOTE : Severity.WARNING))
+                        .map(why -> finding(member, why)
+                                .keeping(_ -> !isKnown)
+                                .as(allServe || isKnown ? Severity.NOTE : Severity.WARNING))
                         .stream())
                 .toList();
     }
@@ -91,21 +95,25 @@ final class StaleCertificates implements Detector {
     }
 
     private static Optional<String> authority(Patient member) {
-        var started = member.seen()
-                .exam()
-                .of(member.host())
-                .flatMap(HostExam::process)
-                .map(HostExam.EtcdProcess::started);
-        var named = member.vitals().clientPort() instanceof Contact.Tls tls ? tls.authorities() : List.<String>of();
         return UsedCertificate.of(member).values().stream()
-                .filter(UsedCertificate::isAuthority)
-                .filter(ca -> ca.chain().stream()
-                        .flatMap(bundle -> bundle.each().stream())
-                        .anyMatch(one -> started.filter(at -> isMadeAfter(one, at, member))
-                                        .isPresent()
-                                || (ca.role() == Role.CLIENT_CA && !named.isEmpty() && !named.contains(one.subject()))))
+                .filter(ca -> ca.isAuthority() && !unread(member, ca).isEmpty())
                 .findFirst()
                 .map(ca -> "etcd on " + member.host() + " has not read the new CA in " + ca.name() + ".");
+    }
+
+    /// Returns the authorities in this file that the running etcd does not have.
+    static List<CertificateChain> unread(Patient member, UsedCertificate file) {
+        var started = member.exam().flatMap(HostExam::process).map(HostExam.EtcdProcess::started);
+        var named = member.vitals().clientPort() instanceof Contact.Tls tls
+                        && (file.role() == Role.CLIENT_CA || hasOneAuthorityFile(member))
+                ? tls.authorities()
+                : List.<String>of();
+        return file.chain().stream()
+                .flatMap(bundle -> bundle.each().stream())
+                .filter(one ->
+                        started.filter(at -> isMadeAfter(one, at, member)).isPresent()
+                                || (!named.isEmpty() && !named.contains(one.subject())))
+                .toList();
     }
 
     /// The margin is for the clock of whoever signed it.

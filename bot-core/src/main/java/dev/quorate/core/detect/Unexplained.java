@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.finding.Clue;
@@ -14,6 +15,7 @@ import dev.quorate.core.finding.Finding;
 import dev.quorate.core.finding.Layer;
 import dev.quorate.core.finding.Severity;
 import dev.quorate.core.finding.Subject;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,7 +31,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
             Severity.WARNING,
             "A member is down.",
             "Quorate does not know.",
-            "Read the errors that it quotes, and the file that `diagnose` attaches.");
+            "Read the line that it quotes, and check what it names as changed or different.");
     static final Code UNCLEAR = new Code(
             "endpoints-disagree",
             Layer.UNKNOWN,
@@ -38,7 +40,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
             "Quorate does not know.",
             "Check the endpoints in the configuration.");
 
-    private static final int LAST_ERRORS = 4;
+    private static final int LAST_ERRORS = 2;
 
     List<Finding> findings() {
         return switch (seen.health()) {
@@ -85,23 +87,41 @@ record Unexplained(ClusterState seen, List<Finding> found) {
                             "Read etcd's log on " + host + ". Under systemd, it is in the journal:",
                             "journalctl -u 'etcd*' -n 100"));
         }
-        var log = seen.exam().log(host);
-        var errors = log.stream().filter(LogLine::isTrouble).toList();
-        // One error that repeats many times a second must not hide the others.
-        var known = new HashSet<String>();
-        var quoted = (errors.isEmpty() ? log : errors)
-                .reversed().stream()
-                        .filter(line -> known.add(line.gist()))
-                        .toList()
-                        .reversed();
         var unit = seen.unit(host).orElseThrow();
-        return finding.shownBy(quoted.stream()
-                        .skip(Math.max(0, quoted.size() - LAST_ERRORS))
-                        .map(Clue::logged)
-                        .toList())
-                .meaning("On " + host + ", " + unit.name() + " is " + unit.activeState() + " (" + unit.subState()
+        var member = Patient.all(seen).stream()
+                .filter(one -> one.host().equals(host))
+                .findFirst();
+        var compared = member.map(one -> new WhatChanged(one).addedTo(finding.shownBy(quoted(one))))
+                .orElse(finding);
+        return compared.meaning("On " + host + ", " + unit.name() + " is " + unit.activeState() + " (" + unit.subState()
                         + "). Do not replace the member without a cause: a new member may fail in the same way.")
                 .curedBy(new Cure.Command("Read the log of " + host + ".", BotCommand.logs(host)));
+    }
+
+    /// The line with which etcd ended, unless it has long been ready since. Without one, its last errors.
+    private List<Clue> quoted(Patient member) {
+        var log = seen.exam().log(member.host());
+        var ready = new LastStart(log)
+                .find(LastStart.READY)
+                .map(found -> found.line().at())
+                .orElse(Instant.MIN);
+        var fatal = FatalLine.in(log.stream()
+                .filter(line -> !line.at().isBefore(ready)
+                        || line.at().isAfter(member.hostTime().minus(Patient.LATELY)))
+                .toList());
+        if (fatal.isPresent()) {
+            return List.of(Clue.logged(fatal.get()));
+        }
+        var errors = log.stream().filter(LogLine::isTrouble).toList();
+        // One error that repeats many times a second must not hide the other.
+        var known = new HashSet<String>();
+        return (errors.isEmpty() ? log : errors)
+                .reversed().stream()
+                        .filter(line -> known.add(line.gist()))
+                        .limit(LAST_ERRORS)
+                        .map(Clue::logged)
+                        .toList()
+                        .reversed();
     }
 
     /// What the kind of silence says by itself.

@@ -46,8 +46,9 @@ final class UnfitVersion implements HostCause {
                 .etcdVersion()
                 .map(version -> "etcd " + version)
                 .orElse("the installed etcd");
-        var needed = host.quorum()
-                .flatMap(clear -> clear.versions().stream().max(Version::compareTo))
+        var needed = host.seen().answered().stream()
+                .map(view -> view.status().version())
+                .max(Version::compareTo)
                 .map(version -> "etcd " + version + ", which the other members run")
                 .orElse("the version of etcd that ran there before");
         return errors.find(

@@ -1,7 +1,6 @@
 package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.CertificateChain;
-import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.Contact;
 import dev.quorate.core.cluster.HostExam.Role;
 import dev.quorate.core.cluster.Symptoms;
@@ -95,11 +94,10 @@ record UsedCertificate(Role role, String name, boolean isFile, Symptoms.Certific
 
     /// The URL at which the others dial this member.
     static Optional<Url> peerUrl(Patient member) {
-        var listed = member.health() instanceof ClusterHealth.Clear clear
-                ? member.id()
-                        .flatMap(clear::member)
-                        .flatMap(entry -> entry.peerUrls().stream().findFirst())
-                : Optional.<Url>empty();
+        var listed = member.memberList().stream()
+                .filter(entry -> member.id().equals(Optional.of(entry.id())))
+                .flatMap(entry -> entry.peerUrls().stream())
+                .findFirst();
         return member.unit()
                 .flatMap(unit -> unit.setting("ETCD_INITIAL_ADVERTISE_PEER_URLS"))
                 .flatMap(urls -> Url.parse(urls.split(",", 2)[0]))

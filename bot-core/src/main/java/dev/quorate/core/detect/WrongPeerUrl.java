@@ -2,7 +2,10 @@ package dev.quorate.core.detect;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterId;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Whereabouts;
 import dev.quorate.core.finding.Clue;
 import dev.quorate.core.finding.Code;
@@ -40,12 +43,58 @@ final class WrongPeerUrl implements Detector {
 
     @Override
     public List<Finding> in(ClusterState seen) {
-        return seen.health() instanceof ClusterHealth.Clear clear
-                ? clear.voters().stream()
+        return switch (seen.health()) {
+            case ClusterHealth.Clear clear ->
+                clear.voters().stream()
                         .flatMap(member -> Whereabouts.of(seen, clear.id(), member).stream())
                         .flatMap(found -> finding(found, clear, seen).stream())
-                        .toList()
-                : List.of();
+                        .toList();
+            case ClusterHealth.NoQuorum _ ->
+                seen.lastMemberList().stream()
+                        .filter(member -> member.voter() && !member.peerUrls().isEmpty())
+                        .flatMap(member ->
+                                clusterOf(member, seen).flatMap(id -> Whereabouts.of(seen, id, member)).stream())
+                        .flatMap(found -> withoutQuorum(found, seen).stream())
+                        .toList();
+            case ClusterHealth.Blind _ -> List.of();
+        };
+    }
+
+    private static Optional<ClusterId> clusterOf(Member member, ClusterState seen) {
+        return seen.hosts().stream()
+                .flatMap(
+                        host -> host.seen().flatMap(HostView.Facts::data).flatMap(HostView.DataDirectory::wal).stream())
+                .filter(log -> log.member().equals(member.id()))
+                .map(HostView.WalIdentity::cluster)
+                .findFirst();
+    }
+
+    /// The list cannot be changed now, so the member has to go where the list has it. A lone member needs no peer,
+    /// and [PeerScheme] reports a scheme.
+    private static Optional<Finding> withoutQuorum(Whereabouts found, ClusterState seen) {
+        var at = found.host();
+        var listed = found.member().peerUrls().getFirst();
+        return found.peerUrl()
+                .filter(real -> found.isMisaddressed() && seen.lastMemberList().size() > 1)
+                .filter(real -> !real.host().equals(listed.host()) || real.port() != listed.port())
+                .map(real -> (found.hasMoved()
+                                ? MOVED.on(at, "The member at " + listed.host() + " has a new address, " + at + ".")
+                                : WRONG.on(at, "The member list has a wrong peer URL for " + at + "."))
+                        .shownBy(Clue.read(
+                                seen.at(),
+                                "The last known member list has " + listed + ". "
+                                        + found.unit().name() + " on " + at + " advertises " + real + "."))
+                        .meaning("Other members cannot connect to it, and the list cannot be changed without a quorum."
+                                + " Its data needs no replacement.")
+                        .curedBy(
+                                new Cure.ByHand("On " + at + ", "
+                                        + (found.hasMoved()
+                                                ? "add the address " + listed.host() + " if no other host has it, and "
+                                                : "")
+                                        + "let etcd listen for its peers at " + listed + " too."),
+                                new Cure.Command(
+                                        "When the quorum is back, correct the member list:",
+                                        BotCommand.fixPeerUrl(at))));
     }
 
     private static Optional<Finding> finding(Whereabouts found, ClusterHealth.Clear clear, ClusterState seen) {

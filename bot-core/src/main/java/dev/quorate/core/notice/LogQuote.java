@@ -2,6 +2,7 @@ package dev.quorate.core.notice;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.run.Entry;
 import dev.quorate.core.run.GapMarker;
 import dev.quorate.core.run.Mark;
@@ -16,17 +17,6 @@ import java.util.stream.Stream;
 public final class LogQuote {
     private static final int LONGEST = 300;
 
-    /// The best explanation first: etcd's last words, systemd's reason, etcd's errors, its trouble with peers, and at
-    /// last the mere exit.
-    private static final List<Pattern> KINDS = Stream.of(
-                    "\"level\":\"(fatal|panic)\"| C \\| |(^| )panic: |flag provided but not defined",
-                    "Failed at step |oom-kill|OOM killer|start(-pre)? operation timed out",
-                    "\"level\":\"error\"| E \\| |^Error: ",
-                    "\"level\":\"warn\".*\"error\":| W \\| ",
-                    "status=[1-9]",
-                    "Failed (to|with) ")
-            .map(Pattern::compile)
-            .toList();
     private static final Pattern FIELD = Pattern.compile("\"(?:msg|error)\":\"((?:[^\"\\\\]|\\\\.){0,400}+)");
 
     private LogQuote() {}
@@ -59,11 +49,8 @@ public final class LogQuote {
     }
 
     static Optional<String> of(Address host, List<String> lines) {
-        return KINDS.stream()
-                .flatMap(kind -> lines.reversed().stream()
-                        .filter(line ->
-                                !GapMarker.is(line) && kind.matcher(line).find()))
-                .findFirst()
+        return FatalLine.orError(
+                        lines.stream().filter(line -> !GapMarker.is(line)).toList())
                 .map(line -> " The log on " + host + " says: \"" + asText(gist(line)) + "\".");
     }
 

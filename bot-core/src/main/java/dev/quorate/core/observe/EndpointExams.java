@@ -90,7 +90,10 @@ record EndpointExams(ClusterReader cluster, Clock clock) {
     private static Set<Part> parts(EndpointView view, boolean sampled, ClusterState seen) {
         var parts = EnumSet.noneOf(Part.class);
         switch (view) {
-            case EndpointView.Answered _ -> {
+            case EndpointView.Answered answered -> {
+                if (sampled && mayLackGateway(answered, seen)) {
+                    parts.add(Part.GATEWAY);
+                }
                 if (isTls(view.endpoint())) {
                     parts.add(Part.HANDSHAKE);
                 }
@@ -113,6 +116,15 @@ record EndpointExams(ClusterReader cluster, Clock clock) {
                         });
         }
         return parts;
+    }
+
+    /// With flags or variables the gateway is on unless they name it. Before 3.4 it has other paths.
+    private static boolean mayLackGateway(EndpointView.Answered view, ClusterState seen) {
+        return view.status().version().isAtLeast(3, 4, 0)
+                && seen.unit(view.endpoint().address())
+                        .map(unit -> unit.configFile().isPresent()
+                                || unit.setting("ETCD_ENABLE_GRPC_GATEWAY").isPresent())
+                        .orElse(true);
     }
 
     private static boolean hasNoLogin(EndpointView view, ClusterState seen) {

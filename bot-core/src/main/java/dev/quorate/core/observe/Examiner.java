@@ -18,10 +18,12 @@ record Examiner(ClusterReader cluster, Clock clock) {
         ClusterState in(ClusterState seen) throws InterruptedException;
     }
 
-    /// With `all`, members that seem well are examined too. `meanwhile` is another reading of the same look.
+    /// With `all`, members that seem well are examined too. So they are if another runs and does not serve, since the
+    /// cause may lie with them. `meanwhile` is another reading of the same look.
     ClusterState in(ClusterState seen, boolean all, Reading meanwhile) throws InterruptedException {
+        var alone = !all && !hasOutsider(seen);
         var well = seen.answered().stream()
-                .filter(view -> !all
+                .filter(view -> alone
                         && view.reading() instanceof EndpointView.Current
                         && !(seen.health() instanceof ClusterHealth.Blind))
                 .map(view -> view.endpoint().address())
@@ -44,6 +46,16 @@ record Examiner(ClusterReader cluster, Clock clock) {
                     .with(new Examination(
                             result(exams), result(vitals), seen.exam().runs()));
         }
+    }
+
+    private static boolean hasOutsider(ClusterState seen) {
+        return seen.endpoints().stream()
+                .filter(view -> !(view instanceof EndpointView.Answered answered
+                        && (answered.reading() instanceof EndpointView.Current
+                                || answered.status().learner())))
+                .anyMatch(view -> seen.unit(view.endpoint().address())
+                        .filter(HostView.UnitFacts::running)
+                        .isPresent());
     }
 
     private static <T> T result(Future<T> reading) throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.quorate.core.question;
 
 import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.FatalLine;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Utc;
@@ -19,12 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// `logs MEMBER`: the last errors and the last lines. All that was read is in the file.
+/// `logs MEMBER`: the line with which etcd last ended, the last errors and the last lines.
+/// All that was read is in the file.
 record MemberLog() implements Question {
     /// Both parts together must fit one message in every chat: what overflows goes into a file, which is not private.
     private static final int ERROR_CHARACTERS = 1_100;
 
     private static final int LAST_CHARACTERS = 700;
+    private static final int FRAME = "| ``\n".length();
 
     @Override
     public Phrase phrase() {
@@ -76,7 +79,21 @@ record MemberLog() implements Question {
         rows.add(Row.headline(
                 "Log of " + host + ": " + (errors.isEmpty() ? "none" : errors.size()) + " of the last " + log.size()
                         + " lines " + (errors.size() == 1 ? "is an error or a warning." : "are errors or warnings.")));
-        rows.addAll(newest(errors, ERROR_CHARACTERS));
+        var fatal = FatalLine.in(log);
+        var left = ERROR_CHARACTERS;
+        if (fatal.isPresent()) {
+            var ending = List.of(
+                    Row.text("The last fatal line, of " + Utc.day(fatal.get().at()) + ":"),
+                    Row.quote(quote(fatal.get())),
+                    Row.text("The last errors and warnings:"));
+            var others = errors.stream()
+                    .filter(line -> !line.gist().equals(fatal.get().gist()))
+                    .toList();
+            rows.addAll(others.isEmpty() ? ending.subList(0, 2) : ending);
+            left -= ending.stream().mapToInt(row -> row.text().length() + FRAME).sum();
+            errors = others;
+        }
+        rows.addAll(newest(errors, left));
         rows.add(Row.text("The log ends on " + Utc.day(log.getLast().at()) + " with:"));
         rows.addAll(newest(log, LAST_CHARACTERS));
         var whole = log.stream()
@@ -96,8 +113,8 @@ record MemberLog() implements Question {
         var left = characters;
         for (var line : lines.reversed()) {
             if (shown.add(line.gist())) {
-                var text = Utc.clock(line.at()) + "  " + source(line) + line.gist();
-                left -= text.length() + "| ``\n".length();
+                var text = quote(line);
+                left -= text.length() + FRAME;
                 if (left < 0) {
                     break;
                 }
@@ -105,6 +122,10 @@ record MemberLog() implements Question {
             }
         }
         return rows;
+    }
+
+    private static String quote(LogLine line) {
+        return Utc.clock(line.at()) + "  " + source(line) + line.gist();
     }
 
     private static String source(LogLine line) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -85,6 +86,22 @@ final class BrokenHost {
     BrokenHost examined(UnaryOperator<HostExam> bend) {
         exam = bend;
         return this;
+    }
+
+    BrokenHost addressed(String... addresses) {
+        return examined(found -> withAddresses(found, addresses));
+    }
+
+    static HostExam withAddresses(HostExam exam, String... addresses) {
+        return new HostExam(
+                exam.log(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(addresses),
+                List.of());
     }
 
     ClusterState seen() {

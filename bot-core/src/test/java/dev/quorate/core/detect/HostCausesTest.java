@@ -267,6 +267,35 @@ final class HostCausesTest {
         assertThat(host.finding("manifest-broken").summary()).endsWith("its manifest is not valid.");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Unable to process watch event, etcd.yaml.bak",
+        "Unable to process watch event, etcd.yaml",
+        "Could not process manifest file, etcd.yaml.bak"
+    })
+    void a_file_that_kubelet_read_while_it_was_empty_does_not_hide_a_wiped_member(String message, String file) {
+        var _ = complaining(message, file).where(SceneHost::wiped).finding("data-wiped");
+    }
+
+    @Test
+    void a_rejected_manifest_counts_until_etcd_starts_and_vouches_for_no_missing_data() {
+        var host = complaining("Could not process manifest file", "etcd.yaml");
+        assertThat(host.finding("manifest-broken").meaning()).contains("not affected");
+        assertThat(host.where(SceneHost::wiped).finding("manifest-broken").meaning())
+                .contains("gone too");
+        var _ = host.logs("{\"level\":\"info\",\"msg\":\"Running: \"}").finding("data-wiped");
+    }
+
+    private static BrokenHost complaining(String message, String file) {
+        return BrokenHost.ofThree()
+                .where(host -> host.unit = Container.KUBELET)
+                .logs(
+                        Source.KUBELET,
+                        Duration.ofSeconds(9),
+                        "E1122 02:11:31.100000     812 file.go:187] \"" + message + "\" err=\"" + Container.MANIFESTS
+                                + "/" + file + ": couldn't parse as pod\"");
+    }
+
     @Test
     void a_kubelet_that_fails_is_named_while_that_is_recent() {
         var line = "E1122 02:11:31.100000     812 run.go:72] \"command failed\" err=\"running with swap on is not"

@@ -16,6 +16,7 @@ import dev.quorate.core.cluster.LogLine.Source;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.cluster.Symptoms;
 import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.FindingText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -146,6 +147,51 @@ final class ReportedCausesTest {
         assertThat(finding.cures().getFirst().words()).contains(cure);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
+        data-directory-mode ~ chmod 700 /var/lib/etcd2 ~ cannot access data directory: directory "/var/lib/etcd2","drwxr-xr-x" exist without desired file permission "-rwx------".
+        member-and-proxy ~ /var/lib/etcd2/proxy ~ invalid datadir. Both member and proxy directories exist.
+        member-and-proxy ~ /var/lib/etcd2/proxy ~ {"level":"fatal","msg":"invalid datadir; both member and proxy directories exist"}
+        cannot-run-program ~ ETCD_UNSUPPORTED_ARCH ~ etcd on unsupported platform without ETCD_UNSUPPORTED_ARCH=arm64 set
+        cannot-run-program ~ ETCD_UNSUPPORTED_ARCH ~ {"level":"error","msg":"Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set","arch":"riscv64"}
+        cannot-run-program ~ uname -m ~ exec /usr/local/bin/etcd: exec format error
+        cannot-run-program ~ WorkingDirectory= ~ etcd2.service: Failed at step CHDIR spawning /usr/bin/etcd: No such file or directory
+        cannot-run-program ~ ReadWritePaths= ~ etcd2.service: Failed at step NAMESPACE spawning /usr/bin/etcd: No such file or directory
+        peer-name-unresolved ~ getent hosts -- c.corp.test ~ failed resolving host c.corp.test:2380 (lookup c.corp.test on 10.0.1.254:53: server misbehaving); retrying in 1s
+        peer-name-unresolved ~ getent hosts -- c.corp.test ~ {"level":"warn","msg":"failed to resolve URL Host","host":"c.corp.test:2380","error":"lookup c.corp.test: no such host"}
+        """)
+    void a_start_that_fails_over_its_host_gets_the_cure_for_that(String code, String cure, String line) {
+        assertThat(FindingText.advice(BrokenHost.failingWith(line).finding(code)))
+                .contains(cure);
+    }
+
+    @Test
+    void a_web_proxy_is_named_without_its_password() {
+        var host = BrokenHost.failingWith(probe("proxyconnect tcp: dial tcp 10.0.1.254:3128: i/o timeout"));
+        assertThat(host.findings()).isEmpty();
+
+        host.where(one -> one.environment.put("https_proxy", "http://me:hunter2@10.0.1.254:3128"));
+        assertThat(host.finding("peers-behind-proxy").toString())
+                .contains("https_proxy", "NO_PROXY")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void the_name_of_a_host_that_is_gone_does_not_explain_a_crash() {
+        var _ = BrokenHost.ofThree()
+                .logs(STARTING, probe("dial tcp: lookup c.corp.test: no such host"), "walpb: crc mismatch", EXITED)
+                .finding("wal-damaged");
+    }
+
+    @Test
+    void a_closed_listener_is_blamed_on_the_ciphers_only_if_they_lack_that_of_http2() {
+        var host = BrokenHost.failingWith("accept tcp [::]:2379: use of closed network connection");
+        assertThat(host.findings()).isEmpty();
+
+        host.where(one -> one.environment.put("ETCD_CIPHER_SUITES", "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384"));
+        assertThat(host.finding("bad-setting").summary()).contains("cipher-suites");
+    }
+
     @Test
     void a_name_in_a_listen_url_is_explained() {
         assertThat(BrokenHost.failingWith(
@@ -170,7 +216,7 @@ final class ReportedCausesTest {
     void an_error_that_repeats_is_quoted_once() {
         var host = BrokenHost.ofThree().logs("error one", "error two", "error two", "error two", "error two");
 
-        assertThat(evidence(Findings.in(host.seen()).getFirst())).endsWith("error one", "error two");
+        assertThat(evidence(Findings.in(host.seen()).getFirst())).containsSequence("error one", "error two");
     }
 
     private static BrokenHost timedOutAfterReady(int secondsAgo) {

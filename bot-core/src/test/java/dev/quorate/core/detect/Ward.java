@@ -38,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -58,6 +59,7 @@ final class Ward {
     private final Map<Integer, Contact> clientPorts = new HashMap<>();
     private final Map<Integer, Contact> peerPorts = new HashMap<>();
     private final Set<Integer> withoutMetrics = new HashSet<>();
+    private final Map<Integer, UnaryOperator<HostExam>> bends = new HashMap<>();
     private Credentials credentials = Credentials.NONE;
     private Optional<Vitals.Denial> denial = Optional.empty();
     private boolean resampled = true;
@@ -150,6 +152,11 @@ final class Ward {
                         openFiles,
                         1024,
                         throttling));
+        return this;
+    }
+
+    Ward examined(int number, UnaryOperator<HostExam> bend) {
+        bends.put(number, bend);
         return this;
     }
 
@@ -271,7 +278,10 @@ final class Ward {
         var endpoints = new HashMap<Url, Vitals>();
         for (var number = 1; number <= 3; number++) {
             var exam = new HostExam(logs.getOrDefault(number, List.of())).with(files.getOrDefault(number, Map.of()));
-            hosts.put(Scene.address(number), processes.containsKey(number) ? exam.with(processes.get(number)) : exam);
+            hosts.put(
+                    Scene.address(number),
+                    bends.getOrDefault(number, same -> same)
+                            .apply(processes.containsKey(number) ? exam.with(processes.get(number)) : exam));
             var samples =
                     List.of(sample(first.get(number), Scene.AT), sample(second.get(number), Scene.AT.plus(WINDOW)));
             endpoints.put(

@@ -8,9 +8,12 @@ import dev.quorate.core.cluster.HostExam;
 import dev.quorate.core.cluster.LogLine;
 import dev.quorate.core.cluster.Scene;
 import dev.quorate.core.finding.Report;
+import dev.quorate.core.plan.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A member whose etcd runs and does not answer, for a reason that no detector knows.
@@ -43,6 +46,23 @@ class UnknownCauseTest {
                 .contains("10.0.1.2 is down, and I do not know why.", "| 02:11:31 UTC  the moon is in the wrong phase")
                 .doesNotContain("all is calm", "replace member", "recover cluster");
         assertThat(report.buttons()).containsExactly("logs 10.0.1.2");
+    }
+
+    @Test
+    void logs_has_the_fatal_line_however_many_warnings_follow_it() {
+        var lines = Stream.concat(
+                        Stream.of(
+                                "server error\",\"error\":\"the member has been permanently removed from the cluster"),
+                        IntStream.range(0, 60)
+                                .mapToObj(number -> "stopped TCP streaming connection with remote peer " + number))
+                .map(message -> new LogLine(Scene.AT, "{\"level\":\"warn\",\"msg\":\"" + message + "\"}"))
+                .toList();
+        var seen = Scene.of(3).state().with(new Examination(Map.of(Scene.address(2), new HostExam(lines)), Map.of()));
+
+        assertThat(new MemberLog()
+                        .answer(Optional.of(new Target("10.0.1.2")), seen)
+                        .text())
+                .contains("permanently removed", "remote peer 59");
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class RestartMember implements Runbook {
                 .keeps(url.address())
                 .or(() -> Guard.objection(new Change.Stop(member.id()), now.health(), url)
                         .filter(objection -> now.health().healthy(member) && objection.reason() != Guard.Reason.LEADER)
-                        .map(objection -> refusals.no(objection.why(), objection.instead())))
+                        .map(objection -> Restart.whileOneIsDown(now, refusals, objection.why(), objection.instead())))
                 .or(() -> ByHand.of(now.seen(), refusals).map(hands -> hands.restart(member)))
                 .<Planned>map(refusal -> refusal)
                 .orElseGet(() -> EtcdHost.at(

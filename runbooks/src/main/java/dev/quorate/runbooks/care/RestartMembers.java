@@ -70,7 +70,9 @@ public final class RestartMembers implements Runbook {
         return order.stream()
                 .filter(member -> !now.health().healthy(member))
                 .findFirst()
-                .map(down -> refusals.no(
+                .map(down -> Restart.whileOneIsDown(
+                        now,
+                        refusals,
                         down.where() + " is down. I restart all members only while all are healthy.",
                         "Bring it back first. To see why it is down, ask " + BotCommand.diagnose(down.address()) + "."))
                 .or(() -> Guard.objection(

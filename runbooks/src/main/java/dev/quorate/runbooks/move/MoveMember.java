@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.ClusterHealth;
 import dev.quorate.core.cluster.ClusterState;
 import dev.quorate.core.cluster.Guard;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.detect.Obstacles;
 import dev.quorate.core.plan.Ask;
 import dev.quorate.core.plan.Check;
 import dev.quorate.core.plan.ClusterCheck;
@@ -14,6 +15,7 @@ import dev.quorate.core.plan.Detail;
 import dev.quorate.core.plan.Phrase;
 import dev.quorate.core.plan.Plan;
 import dev.quorate.core.plan.Planned;
+import dev.quorate.core.plan.Refusal;
 import dev.quorate.core.plan.Runbook;
 import dev.quorate.core.plan.Step;
 import dev.quorate.core.plan.Target;
@@ -68,6 +70,9 @@ public final class MoveMember implements Runbook {
     }
 
     private static Planned planFor(PlanContext now, Member old, Address address) {
+        if (old.isAt(address)) {
+            return toItsOwnHost(now, old);
+        }
         var refusals = new Refusals("I did not plan to move " + old.where() + " to " + address + ".");
         var upgrade = Guard.duringUpgrade(new Change.RemoveMember(old.id()), now.health());
         if (upgrade.isPresent()) {
@@ -112,6 +117,18 @@ public final class MoveMember implements Runbook {
                             .orElseGet(() -> new JoiningHost(now, refusals, address)
                                     .joining(Optional.empty(), joining -> plan(now, old, place, joining))));
         });
+    }
+
+    /// Every name and address of a host stands for that host, also one that it has only just got.
+    private static Refusal toItsOwnHost(PlanContext now, Member member) {
+        var refusals = new Refusals("I did not plan to move " + member.where() + ", because you named its own host.");
+        return Obstacles.on(member.address(), now.seen())
+                .map(refusals::forCause)
+                .orElseGet(() -> refusals.no(
+                        "A move is to another host.",
+                        "To give the member another address on this host, write that into its listen and advertise"
+                                + " URLs. Then ask "
+                                + BotCommand.fixPeerUrl(member.address()) + "."));
     }
 
     private static Plan plan(PlanContext now, Member old, EtcdHost place, Joining joining) {

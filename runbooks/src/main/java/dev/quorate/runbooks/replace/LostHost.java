@@ -26,7 +26,10 @@ final class LostHost {
             when host.obstacle() == HostView.Obstacle.UNREACHABLE || host.obstacle() == HostView.Obstacle.TIMEOUT ->
                 Optional.of(refusals.no(
                         "I cannot work on " + at + ": " + host.why() + ".",
-                        host.instead() + " If it is gone for good, " + elsewhere));
+                        host.instead()
+                                + " If it has a new address, put that into the cluster's `endpoints`. If it is gone"
+                                + " for good, "
+                                + elsewhere));
             case HostView.Reached(_, _, var facts)
             when facts.owner() instanceof HostView.Nobody(var why) ->
                 Optional.of(refusals.no(

@@ -317,7 +317,7 @@ class RestartMembersTest {
     void a_member_that_is_down_comes_first() throws InterruptedException {
         bot.cluster.kill(3);
 
-        assertThat(bot.refusal("alice", "restart members")).contains("10.0.1.3 is down", "`diagnose 10.0.1.3`");
+        assertThat(bot.refusal("alice", "restart members")).contains("10.0.1.3 is down", "`start member 10.0.1.3`");
     }
 
     @Test

@@ -165,6 +165,31 @@ class MembershipFindingsTest {
     }
 
     @Test
+    void a_member_is_never_told_to_take_its_own_place() {
+        assertThat(planned("move member 10.0.1.2 to 10.0.1.2", three().silent(2)))
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        refusal -> assertThat(refusal.toString())
+                                .contains("its own host", "fix peer url of 10.0.1.2")
+                                .doesNotContain("replace member"));
+    }
+
+    @Test
+    void a_restart_that_another_member_prevents_gives_the_cure_of_that_one() {
+        var scene = three().silent(2).host(2, host -> {
+            host.crashLoops();
+            unmount(host);
+        });
+
+        assertThat(planned("restart member 10.0.1.3", scene))
+                .isInstanceOfSatisfying(
+                        Refusal.class,
+                        refusal -> assertThat(refusal.instead())
+                                .contains("mount disk on 10.0.1.2")
+                                .doesNotContain("diagnose"));
+    }
+
+    @Test
     void removing_an_entry_at_the_address_of_a_living_member_leaves_that_host_alone() {
         var scene = three().member(4, entry(4, "", Scene.client(3))).unconfigured(4);
 

@@ -46,11 +46,7 @@ class MoveRefusalsTest {
                         "move member 10.0.1.2 to 10.0.1.3",
                         spare(),
                         "already. Choose a host that is not a member"),
-                no(
-                        "its own host",
-                        "move member 10.0.1.2 to 10.0.1.2",
-                        spare(),
-                        "already. Choose a host that is not a member"),
+                no("its own host", "move member 10.0.1.2 to 10.0.1.2", spare(), "you named its own host"),
                 no(
                         "the only voter",
                         "move member 10.0.1.1 to 10.0.1.2",

@@ -1,0 +1,77 @@
+package dev.quorate.core.cluster;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Picks the line of a log that best says why etcd ended or does not come up. That is seldom the last one: etcd logs
+/// dozens of warnings while it shuts down.
+public final class FatalLine {
+    /// etcd's last words, and systemd's reason. A removed member says its last words as a mere warning.
+    private static final List<Pattern> ENDINGS = patterns(
+            "\"level\":\"(fatal|panic)\"| C \\| |(^| )(panic|fatal error): |flag provided but not defined"
+                    + "|\"msg\":\"server error\"|has been permanently removed",
+            "Failed at step |oom-kill|OOM killer|Killed process \\d+ \\(etcd|start(-pre)? operation timed out");
+    /// etcd's errors, its trouble with peers, and at last the mere exit.
+    private static final List<Pattern> ERRORS = patterns(
+            "\"level\":\"error\"| E \\| |^Error: ",
+            "\"level\":\"warn\".*\"error\":| W \\| ",
+            "status=[1-9]",
+            "Failed (to|with) ");
+    private static final Pattern EXIT = Pattern.compile("[Mm]ain process exited, code=exited, status=[1-9]");
+
+    /// Lines that are further apart tell of different ends.
+    private static final Duration ONE_END = Duration.ofSeconds(10);
+
+    private FatalLine() {}
+
+    /// Returns the line with which etcd last ended, if it did.
+    public static Optional<LogLine> in(List<LogLine> log) {
+        var own = log.stream()
+                .filter(line -> line.source() != LogLine.Source.KUBELET)
+                .toList();
+        var last = Stream.concat(own.stream().filter(FatalLine::isEnding), beforeExit(own).stream())
+                .max(Comparator.comparing(LogLine::at));
+        return last.map(end -> best(
+                        ENDINGS,
+                        own.stream()
+                                .filter(line -> line.at().isAfter(end.at().minus(ONE_END)))
+                                .toList(),
+                        LogLine::text)
+                .orElse(end));
+    }
+
+    /// Returns that line, or else the most telling error.
+    public static Optional<String> orError(List<String> lines) {
+        return best(ENDINGS, lines, line -> line).or(() -> best(ERRORS, lines, line -> line));
+    }
+
+    private static boolean isEnding(LogLine line) {
+        return ENDINGS.stream().anyMatch(kind -> kind.matcher(line.text()).find());
+    }
+
+    /// The journal gets the lines of etcd 3.4 without their level, and a wrapper's have none.
+    private static Optional<LogLine> beforeExit(List<LogLine> log) {
+        return log.reversed().stream()
+                .dropWhile(line -> !EXIT.matcher(line.text()).find())
+                .skip(1)
+                .findFirst()
+                .filter(line -> line.source() == LogLine.Source.ETCD
+                        && (line.isTrouble() || line.text().equals(line.message())));
+    }
+
+    private static <T> Optional<T> best(List<Pattern> kinds, List<T> lines, Function<T, String> text) {
+        return kinds.stream()
+                .flatMap(kind -> lines.reversed().stream()
+                        .filter(line -> kind.matcher(text.apply(line)).find()))
+                .findFirst();
+    }
+
+    private static List<Pattern> patterns(String... kinds) {
+        return Stream.of(kinds).map(Pattern::compile).toList();
+    }
+}

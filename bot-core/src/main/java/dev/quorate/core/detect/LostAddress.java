@@ -1,0 +1,160 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.Address;
+import dev.quorate.core.cluster.BotCommand;
+import dev.quorate.core.cluster.HostExam;
+import dev.quorate.core.cluster.UnitUrls;
+import dev.quorate.core.cluster.Url;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The host does not have an address that etcd's settings name: it has got another, or the settings are wrong.
+final class LostAddress implements HostCause {
+    private static final Pattern NOT_OURS = Pattern.compile(CannotListen.LISTEN + "cannot assign requested address");
+    private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
+    private static final Code ADDRESS = new Code(
+            "address-missing",
+            Layer.HOST,
+            Severity.WARNING,
+            "etcd exits with \"cannot assign requested address\", or its peers cannot connect.",
+            "Its URLs name an address that the host does not have, often because the host got a new one.",
+            "Give the host its address back. Or correct the URLs, then `fix peer url of X`.");
+
+    @Override
+    public List<Code> codes() {
+        return List.of(ADDRESS);
+    }
+
+    @Override
+    public Optional<Finding> on(ExaminedHost host) {
+        return Patient.all(host.seen()).stream()
+                .filter(member -> member.host().equals(host.address()))
+                .findFirst()
+                .flatMap(member -> moved(host, member))
+                .or(() -> mistyped(host))
+                .map(found -> addresses(host).isEmpty()
+                        ? found
+                        : found.shownBy(host.read("The host has "
+                                + String.join(
+                                        ", ", addresses(host).stream().limit(5).toList()) + " now.")));
+    }
+
+    /// Whether the host has the address of its peer URL. Empty for a name, and if the addresses were not read.
+    static Optional<Boolean> hasOwn(Patient member) {
+        return peerAddress(member)
+                .flatMap(own -> member.exam()
+                        .map(HostExam::addresses)
+                        .filter(all -> !all.isEmpty())
+                        .map(all -> all.contains(own)));
+    }
+
+    private static Optional<String> peerAddress(Patient member) {
+        return UsedCertificate.peerUrl(member).map(Url::host).filter(IPV4.asMatchPredicate());
+    }
+
+    /// Behind NAT no host has its address. So etcd must have failed over it, or be the only one that lacks it and be
+    /// cut off.
+    private static Optional<Finding> moved(ExaminedHost host, Patient member) {
+        if (hasOwn(member).orElse(true)) {
+            return Optional.empty();
+        }
+        var old = peerAddress(member).orElseThrow();
+        var failure =
+                host.lastStart().find(NOT_OURS).filter(line -> line.group(1).equals(old));
+        var isCutOff = host.symptoms().blockedPorts().stream()
+                        .anyMatch(blocked -> blocked.port().host().equals(old))
+                && member.others().stream()
+                        .flatMap(other -> hasOwn(other).stream())
+                        .distinct()
+                        .toList()
+                        .equals(List.of(true));
+        var isListed = member.memberList().isEmpty()
+                || member.memberList().stream().anyMatch(entry -> entry.isAt(new Address(old)));
+        return addresses(host).stream()
+                .filter(IPV4.asMatchPredicate())
+                .max(Comparator.comparingInt(
+                        address -> Arrays.mismatch(address.split("\\.", -1), old.split("\\.", -1))))
+                .filter(_ -> isListed && (failure.isPresent() || isCutOff))
+                .map(now -> ADDRESS.on(
+                                host.address(),
+                                "The host of " + old + " has a new address, " + now
+                                        + ", and etcd's settings name the old one.")
+                        .shownBy(failure.map(LastStart.Match::clue).stream().toList())
+                        .meaning(HostCures.DATA_IS_FINE
+                                + (canKeep(host)
+                                        ? ""
+                                        : " The member list names " + old
+                                                + " too, and cannot be changed without a quorum."))
+                        .curedBy(cures(host, old, now)));
+    }
+
+    /// A lone member has its quorum as soon as it runs.
+    private static boolean canKeep(ExaminedHost host) {
+        return host.quorum().isPresent() || host.seen().endpoints().size() == 1;
+    }
+
+    private static List<Cure> cures(ExaminedHost host, String old, String now) {
+        var cures = new HostCures(host);
+        var back = "give the host its old address back, if no other host has " + old;
+        if (!canKeep(host)) {
+            return cures.repair(back);
+        }
+        var isTls = host.exam().filter(exam -> !exam.certificates().isEmpty()).isPresent();
+        var all = new ArrayList<>(cures.repair(
+                back + ". Or keep " + now + ": " + (isTls ? "have its certificates signed for that address, and " : "")
+                        + "write it into the listen and advertise URLs in " + cures.settings(),
+                cures.reload()));
+        // The member list knows it by the old address until this is done.
+        all.add(
+                host.quorum().isPresent() ? 1 : all.size(),
+                new Cure.Command(
+                        "If you keep " + now + ", correct the member list:", BotCommand.fixPeerUrl(new Address(old))));
+        return all;
+    }
+
+    private static Optional<Finding> mistyped(ExaminedHost host) {
+        var cures = new HostCures(host);
+        return new StartErrors(host)
+                .find(
+                        NOT_OURS,
+                        ADDRESS,
+                        line -> "its listen URLs name " + line.group(1) + ", and the host did not have that address",
+                        _ -> cures.repair(
+                                "correct the listen URLs in " + cures.settings()
+                                        + ". Or, if the host has lost that address and no other host has it, give it"
+                                        + " back",
+                                "ip address"))
+                .filter(_ -> !isCorrected(host));
+    }
+
+    /// Whether the settings no longer name the address over which the last start failed.
+    private static boolean isCorrected(ExaminedHost host) {
+        var listening = host.unit().stream()
+                .flatMap(unit -> Stream.of("PEER", "CLIENT", "METRICS")
+                        .flatMap(port -> UnitUrls.of(unit, "ETCD_LISTEN_" + port + "_URLS").stream()))
+                .map(Url::host)
+                .toList();
+        return !listening.isEmpty()
+                && listening.stream().allMatch(IPV4.asMatchPredicate())
+                && host.lastStart()
+                        .find(NOT_OURS)
+                        .filter(line -> listening.contains(line.group(1)))
+                        .isEmpty();
+    }
+
+    private static List<String> addresses(ExaminedHost host) {
+        return host.exam().map(HostExam::addresses).orElse(List.of()).stream()
+                .filter(address -> !address.matches("127\\..*|169\\.254\\..*|::1|fe80:.*"))
+                .toList();
+    }
+}
