@@ -25,6 +25,7 @@ record VitalsCall(
         var counts = parts.contains(Vitals.Part.KEY_HISTORY);
         var metrics = begin(counts || parts.contains(Vitals.Part.METRICS), () -> metrics(endpoint, within));
         var keys = begin(counts, () -> contents.keyHistory(endpoint, () -> compacted(metrics, within), within));
+        var gateway = begin(parts.contains(Vitals.Part.GATEWAY), () -> gateway(endpoint, within));
         var denial = begin(parts.contains(Vitals.Part.DENIAL), () -> rootCheck.denial(endpoint, within));
         var kubernetes = begin(parts.contains(Vitals.Part.KUBERNETES), () -> contents.hasKubernetes(endpoint, within));
         var usage = begin(
@@ -43,7 +44,8 @@ record VitalsCall(
                         result(port, deadline).orElseGet(Contact.Untried::new),
                         result(denial, deadline),
                         result(metrics, deadline).stream().toList())
-                .holding(new Contents(result(kubernetes, deadline), result(usage, deadline), history));
+                .holding(new Contents(result(kubernetes, deadline), result(usage, deadline), history))
+.withGateway(result(gateway, deadline));
     }
 
     /// Without the metrics, the search finds the end of the history by reading beyond it.
@@ -63,6 +65,17 @@ record VitalsCall(
                 HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), calling.threads(), within)) {
             var text = http.getLong("/metrics").body();
             return Metrics.parse(clock.now(), text);
+        } catch (IOException | Trust.Unusable _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Asks what Patroni asks first. A gateway that wants a login is there too.
+    private Optional<Boolean> gateway(Url endpoint, Duration within) throws InterruptedException {
+        try (var http =
+                HttpConnection.to(endpoint, trust, access.tunnel(), Optional.empty(), calling.threads(), within)) {
+            return Optional.of(
+                    http.send("POST", "/v3/cluster/member/list", "{}").status() != 404);
         } catch (IOException | Trust.Unusable _) {
             return Optional.empty();
         }
