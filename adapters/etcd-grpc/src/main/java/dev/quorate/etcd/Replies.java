@@ -45,7 +45,8 @@ final class Replies {
         return switch (why.kind()) {
             case TLS, DENIED ->
                 new Refused("I could not connect to " + via + ": " + why.clause() + "; nothing was sent.");
-            case REFUSED, TIMEOUT, OTHER, TUNNEL -> new NotNow(via + ": " + why.clause() + "; nothing was sent.");
+            case REFUSED, TIMEOUT, OTHER, TUNNEL, BOT_LATE ->
+                new NotNow(via + ": " + why.clause() + "; nothing was sent.");
         };
     }
 

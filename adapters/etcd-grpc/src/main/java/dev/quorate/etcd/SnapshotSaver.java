@@ -137,7 +137,7 @@ final class SnapshotSaver {
         return switch (why.kind()) {
             case TIMEOUT -> late(via, within);
             case TLS, DENIED -> new Refused(via + " gives no snapshot: " + why.clause() + ".");
-            case REFUSED, OTHER, TUNNEL ->
+            case REFUSED, OTHER, TUNNEL, BOT_LATE ->
                 new NotNow(via + " sent no complete snapshot: " + why.clause() + ". None was kept.");
         };
     }

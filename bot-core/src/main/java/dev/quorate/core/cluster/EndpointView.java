@@ -23,7 +23,9 @@ public sealed interface EndpointView {
         DENIED,
         OTHER,
         /// The way through SSH is closed, so nothing is known about the member.
-        TUNNEL
+        TUNNEL,
+        /// The bot had too little CPU to meet even a longer deadline, so nothing is known about the member.
+        BOT_LATE
     }
 
     /// Maintenance.Status of one member. `leader` is MemberId.NOBODY if it knows none; sizes are in bytes.

@@ -1,11 +1,15 @@
 package dev.quorate.core.cluster;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 /// What a look collects only to find causes. A host or an endpoint that was not examined has no entry.
+///
+/// - `lostLately`: how long the bot itself has waited for a CPU in the last minute
 
-public record Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs, Past past) {
+public record Examination(
+        Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs, Past past, Duration lostLately) {
 
     public static final Examination NONE = new Examination(Map.of(), Map.of());
 
@@ -23,12 +27,20 @@ public record Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoin
         this(hosts, endpoints, runs, Past.NONE);
     }
 
+    public Examination(Map<Address, HostExam> hosts, Map<Url, Vitals> endpoints, List<OpenRun> runs, Past past) {
+        this(hosts, endpoints, runs, past, Duration.ZERO);
+    }
+
+    public Examination slowedBy(Duration lost) {
+        return new Examination(hosts, endpoints, runs, past, lost);
+    }
+
     public Examination beside(List<OpenRun> open) {
-        return new Examination(hosts, endpoints, open, past);
+        return new Examination(hosts, endpoints, open, past, lostLately);
     }
 
     public Examination after(Past remembered) {
-        return new Examination(hosts, endpoints, runs, remembered);
+        return new Examination(hosts, endpoints, runs, remembered, lostLately);
     }
 
     /// The one run that holds the cluster, if there is one.

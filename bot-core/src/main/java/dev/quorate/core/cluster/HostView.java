@@ -33,7 +33,9 @@ public sealed interface HostView {
         /// The cluster is watched only through its API, so SSH was not tried.
         NOT_CONFIGURED,
         /// The way ends at a jump host, so nothing is known about this host.
-        JUMP_HOST
+        JUMP_HOST,
+        /// The bot had too little CPU to meet even a longer deadline, so nothing is known about this host.
+        BOT_LATE
     }
 
     /// What we saw on the host in one visit.

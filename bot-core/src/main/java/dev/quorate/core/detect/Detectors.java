@@ -37,7 +37,7 @@ public final class Detectors {
     }
 
     private static List<Detector> ofTheBot() {
-        return List.of(new BotWay(), new BotCertificates(), new BotLogin(), new BotNetwork());
+        return List.of(new SlowBot(), new BotWay(), new BotCertificates(), new BotLogin(), new BotNetwork());
     }
 
     private static List<Detector> ofTheCluster() {

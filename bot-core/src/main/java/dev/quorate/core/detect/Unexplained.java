@@ -118,7 +118,7 @@ record Unexplained(ClusterState seen, List<Finding> found) {
                             case TIMEOUT ->
                                 " Either the host is down, or a firewall drops my packets. A login on " + host
                                         + " tells which.";
-                            case TLS, DENIED, OTHER, TUNNEL -> "";
+                            case TLS, DENIED, OTHER, TUNNEL, BOT_LATE -> "";
                         })
                         .orElse("");
     }

@@ -7,6 +7,7 @@ import dev.quorate.core.cluster.Generation;
 import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Member;
+import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.observe.Observer;
 import dev.quorate.core.observe.RestoreTools;
 import dev.quorate.core.observe.Trials;
@@ -54,6 +55,9 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
 
     public record NoLogin() implements Result {}
 
+    /// The bot had too little CPU to see every member and host. A drill would take those for dead.
+    public record TooSlow() implements Result {}
+
     /// There is no member list to suppose anything about.
     public record NoQuorum() implements Result {}
 
@@ -86,6 +90,9 @@ public record FireDrill(List<Runbook> runbooks, Disk disk, Clock clock) {
         }
         if (seen.hosts().stream().anyMatch(FireDrill::hasNoLogin)) {
             return new NoLogin();
+        }
+        if (SlowBot.hidesAny(seen)) {
+            return new TooSlow();
         }
         if (!(seen.health() instanceof ClusterHealth.Clear health)) {
             return new NoQuorum();

@@ -44,7 +44,8 @@ public final class Checkups {
     /// HASHES among the details is only a wish.
     public ClusterState at(ClusterReader cluster, Set<Detail> details) throws InterruptedException {
         var cheap = details.stream().filter(detail -> detail != Detail.HASHES).collect(Collectors.toSet());
-        var seen = furthest.apply(new Observer(cluster, clock, Patience.Purpose.ANSWER).look(cheap));
+        var look = furthest.apply(new Observer(cluster, clock, Patience.Purpose.ANSWER).look(cheap));
+        var seen = look.with(look.exam().slowedBy(clock.lostLately()));
         if (details.contains(Detail.USAGE)) {
             return new DatabaseLook(cluster).withUsage(seen);
         }
@@ -57,7 +58,11 @@ public final class Checkups {
     public ClusterState again(ClusterReader cluster, ClusterState first) throws InterruptedException {
         var exam = new NextStarts(cluster, clock).again(first).exam();
         return first.with(new Examination(
-                exam.hosts(), new EndpointExams(cluster, clock).again(first), exam.runs(), exam.past()));
+                exam.hosts(),
+                new EndpointExams(cluster, clock).again(first),
+                exam.runs(),
+                exam.past(),
+                clock.lostLately()));
     }
 
     private ClusterState compared(ClusterReader cluster, ClusterState seen, ClusterHealth.Clear health)

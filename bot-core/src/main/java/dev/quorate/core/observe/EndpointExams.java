@@ -104,7 +104,7 @@ record EndpointExams(ClusterReader cluster, Clock clock) {
                             case TLS, OTHER -> Set.of(Part.HANDSHAKE);
                             case DENIED -> Set.of(Part.DENIAL);
                             case REFUSED -> Set.of(Part.CONNECTION);
-                            case TUNNEL -> Set.<Part>of();
+                            case TUNNEL, BOT_LATE -> Set.<Part>of();
                             // Nobody waits again for a host that SSH has missed too.
                             case TIMEOUT ->
                                 seen.facts(view.endpoint().address()).isPresent()
@@ -162,7 +162,7 @@ record EndpointExams(ClusterReader cluster, Clock clock) {
                     case TLS, OTHER -> unfinished;
                     case TIMEOUT, REFUSED -> untried;
                     case DENIED -> first.denial().isEmpty();
-                    case TUNNEL -> false;
+                    case TUNNEL, BOT_LATE -> false;
                 };
         };
         var denied = view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED;

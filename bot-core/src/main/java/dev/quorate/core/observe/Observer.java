@@ -93,29 +93,21 @@ public final class Observer {
     public ClusterState look(List<HostFocus> focus) throws InterruptedException {
         var asked = cluster.inventory();
         var seen = settled(focus, asked.hosts(), List.of());
-        return cluster.names().learn(asked, seen) || (focus.isEmpty() && wasOurOwnDelay(seen))
+        return cluster.names().learn(asked, seen) || (focus.isEmpty() && isMajorityOnlySlow(seen))
                 ? settled(focus, cluster.inventory().hosts(), List.of())
                 : seen;
     }
 
-    /// A bot that has just started on a busy machine can use up both deadlines on its own TLS handshakes. So before
-    /// it says "without quorum" of a majority whose etcd runs, these members get one long deadline.
-    private boolean wasOurOwnDelay(ClusterState seen) throws InterruptedException {
-        // On such a machine SSH is late too, and then nothing shows whether etcd runs.
-        var isBlind = purpose == Patience.Purpose.DECISION
-                && seen.answered().isEmpty()
-                && !seen.hosts().isEmpty()
-                && seen.hosts().stream()
-                        .allMatch(host -> host instanceof HostView.Unreached gone
-                                && gone.obstacle() == HostView.Obstacle.TIMEOUT);
+    /// Members can be too busy for both deadlines and still serve. So before a look says "without quorum" of a majority
+    /// whose etcd is seen to run, these members get one long deadline.
+    private boolean isMajorityOnlySlow(ClusterState seen) throws InterruptedException {
         var late = seen.endpoints().stream()
                 .filter(view ->
                         view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.TIMEOUT)
                 .map(EndpointView::endpoint)
-                .filter(url -> isBlind
-                        || seen.unit(url.address())
-                                .filter(HostView.UnitFacts::running)
-                                .isPresent())
+                .filter(url -> seen.unit(url.address())
+                        .filter(HostView.UnitFacts::running)
+                        .isPresent())
                 .toList();
         if (!(seen.health() instanceof ClusterHealth.NoQuorum)
                 || 2 * late.size() <= seen.endpoints().size()) {
@@ -132,8 +124,8 @@ public final class Observer {
         return isLed(seen) ? once(List.of(), Set.of()) : seen;
     }
 
-    /// Whether nobody has read, although a majority knows a leader. A cold or starved bot can use up the time for the
-    /// read on its handshakes, so one such look does not prove that the quorum is lost.
+    /// Whether nobody has read, although a majority knows a leader. A bot that has just started can use up the time for
+    /// the read on its handshakes, so one such look does not prove that the quorum is lost.
     private static boolean isLed(ClusterState seen) {
         return seen.mayBeElecting()
                 && 2

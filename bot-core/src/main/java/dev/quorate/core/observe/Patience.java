@@ -16,7 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 
 /// Asks endpoints and hosts, and decides how long to wait for them. A refused connection is an answer. A timeout is
-/// none: the member may have stalled for a moment, or the bot itself. So only a second one counts.
+/// none: the member may have stalled for a moment. So only a second one counts. The ports see to it that a timeout is
+/// not due to the bot's own lack of CPU; see [OwnTime].
 record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorService threads) {
 
     enum Purpose {
@@ -55,7 +56,7 @@ record Patience(ClusterReader cluster, Clock clock, Purpose purpose, ExecutorSer
                 .toList();
         var again = secondDeadline(doubtful, asked, visits);
         var views = again.isZero() ? first : better(first, askOnce(endpoints, again));
-        // If all are late, the cause may well be the bot's: it has just started, or its machine is overloaded.
+        // If all are late, the cause may well be the bot's: it has just started, or its network is down.
         var anyInTime = views.stream().anyMatch(view -> !isLate(view, views));
         for (var view : views) {
             if (!isLate(view, views)) {

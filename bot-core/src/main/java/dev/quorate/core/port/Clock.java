@@ -2,6 +2,7 @@ package dev.quorate.core.port;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Supplier;
 
 /// The injected source of time. Rehearsals advance it manually.
 public interface Clock {
@@ -23,6 +24,19 @@ public interface Clock {
     /// other; they are not a time of day.
     default Clock steady() {
         return new SteadyClock(this);
+    }
+
+    /// Runs `wait`, and measures how long this process was kept from running meanwhile.
+    default <T> Timed<T> timed(Supplier<T> wait) {
+        return new Timed<>(wait.get(), Duration.ZERO);
+    }
+
+    /// `lost`: the time in which the process had no CPU although it needed one.
+    record Timed<T>(T result, Duration lost) {}
+
+    /// Returns how much the timed waits of the last minute have lost. Zero on a machine that has CPU to spare.
+    default Duration lostLately() {
+        return Duration.ZERO;
     }
 
     /// Waits. An interrupt means that the bot is shutting down.

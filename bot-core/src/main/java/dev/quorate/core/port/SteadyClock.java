@@ -2,6 +2,7 @@ package dev.quorate.core.port;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Supplier;
 
 /// A monotonic clock based on `elapsed`, for code that calculates with instants.
 record SteadyClock(Clock clock) implements Clock {
@@ -18,6 +19,16 @@ record SteadyClock(Clock clock) implements Clock {
     @Override
     public String boot() {
         return clock.boot();
+    }
+
+    @Override
+    public <T> Timed<T> timed(Supplier<T> wait) {
+        return clock.timed(wait);
+    }
+
+    @Override
+    public Duration lostLately() {
+        return clock.lostLately();
     }
 
     @Override

@@ -46,10 +46,17 @@ record MemberTable(ClusterState seen) {
         if (clear.health().get(member.id()) instanceof ClusterHealth.Down(var why)) {
             facts.add(why);
             facts.addAll(unit(new Address(member.where())));
-            return new Entry("DOWN", member.endpoint(), facts);
+            return new Entry(wasBotLateFor(member) ? "?" : "DOWN", member.endpoint(), facts);
         }
         seen.answeringAs(member.id()).ifPresent(view -> facts.addAll(figures(view)));
         return new Entry("up", member.endpoint(), facts);
+    }
+
+    private boolean wasBotLateFor(Member member) {
+        return seen.endpoints().stream()
+                .anyMatch(view -> view instanceof EndpointView.Silent silent
+                        && silent.kind() == EndpointView.Silence.BOT_LATE
+                        && member.isAt(view.endpoint().address()));
     }
 
     private Entry of(EndpointView view) {

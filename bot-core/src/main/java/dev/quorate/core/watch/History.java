@@ -105,6 +105,7 @@ final class History {
                     case DENIED -> " denied me access.";
                     case TLS -> " failed my TLS handshake.";
                     case TUNNEL -> " was cut off from me: my SSH tunnel failed.";
+                    case BOT_LATE -> " was out of my sight: my own machine was too slow.";
                     case REFUSED, TIMEOUT, OTHER -> " stopped answering.";
                 };
         };

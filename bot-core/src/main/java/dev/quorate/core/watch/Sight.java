@@ -44,13 +44,14 @@ record Sight(ClusterState seen, List<Finding> findings, String signs, Set<String
                                 || silent.kind() == EndpointView.Silence.OTHER));
     }
 
-    /// The hosts that turn the bot away, if none lets it in. Their members may be well.
+    /// The hosts that turn the bot away, if none lets it in, and those that it is too slow for. Their members may be
+    /// well.
     List<String> shutOut() {
         return seen.endpoints().stream()
-                .filter(view -> seen.answered().isEmpty()
-                        && view instanceof EndpointView.Silent silent
+                .filter(view -> view instanceof EndpointView.Silent silent
                         && switch (silent.kind()) {
-                            case DENIED, TLS, TUNNEL -> true;
+                            case DENIED, TLS, TUNNEL -> seen.answered().isEmpty();
+                            case BOT_LATE -> true;
                             case REFUSED, TIMEOUT, OTHER -> false;
                         })
                 .map(view -> view.endpoint().host())

@@ -35,9 +35,13 @@ public record CheckLine(Level level, String what, String instead, List<Finding> 
 
     /// A finding of `diagnose`. It only warns: what keeps the bot from working has a check of its own.
     static CheckLine of(ClusterName cluster, Finding cause) {
+        return of("cluster " + cluster, cause);
+    }
+
+    static CheckLine of(String about, Finding cause) {
         return new CheckLine(
                 Level.WARN,
-                "cluster " + cluster + ": " + cause.summary(),
+                about + ": " + cause.summary(),
                 cause.cures().isEmpty() ? "" : FindingText.firstCure(cause),
                 List.of(cause));
     }

@@ -4,7 +4,9 @@ import dev.quorate.core.cluster.Address;
 import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.Url;
+import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.observe.BatchRunner;
+import dev.quorate.core.observe.OwnTime;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.backup.BackupWiring;
 import dev.quorate.deploy.config.Configuration;
@@ -94,6 +96,7 @@ public final class Checkup {
                 findings.addAll(drills.get().doubles());
             }
             findings.addAll(awaited(chats));
+            SlowBot.note(clock.lostLately()).ifPresent(note -> findings.add(CheckLine.of("bot", note)));
             return findings;
         } finally {
             executor.shutdownNow();
@@ -151,26 +154,39 @@ public final class Checkup {
     }
 
     private List<CheckLine> awaited(List<Part> parts, Duration within) throws InterruptedException {
-        var end = System.nanoTime() + within.toNanos();
+        var begun = System.nanoTime();
         var findings = new ArrayList<CheckLine>();
         for (var part : parts) {
-            findings.addAll(awaited(part, Duration.ofNanos(Math.max(0, end - System.nanoTime())), within));
+            findings.addAll(awaited(part, begun, within));
         }
         return findings;
     }
 
-    private List<CheckLine> awaited(Part part, Duration left, Duration within) throws InterruptedException {
+    /// A port takes longer than its deadline while the bot is short of CPU.
+    private List<CheckLine> awaited(Part part, long begun, Duration within) throws InterruptedException {
+        var lines = result(part, begun, within);
+        if (lines.isEmpty() && clock.lostLately().compareTo(GRACE) > 0) {
+            return result(part, begun, within.plus(OwnTime.LIMIT))
+                    .orElseGet(() -> List.of(CheckLine.fail(
+                            part.name() + ": not checked, because my own machine is too slow", SlowBot.CURE)));
+        }
+        return lines.orElseGet(() -> List.of(CheckLine.fail(
+                part.name() + ": no answer within " + within.toSeconds() + " s",
+                "check the network, then run the check again")));
+    }
+
+    /// Empty if the part has not ended in time.
+    private static Optional<List<CheckLine>> result(Part part, long begun, Duration within)
+            throws InterruptedException {
         try {
-            return part.running().get(left.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return List.of(CheckLine.fail(
-                    part.name() + ": no answer within " + within.toSeconds() + " s",
-                    "check the network, then run the check again"));
+            return Optional.of(part.running().get(begun + within.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS));
+        } catch (TimeoutException _) {
+            return Optional.empty();
         } catch (ExecutionException e) {
             LOG.debug("{} could not be tried", part.name(), e);
-            return List.of(CheckLine.fail(
+            return Optional.of(List.of(CheckLine.fail(
                     part.name() + ": not checked, because of an internal error",
-                    "run this again with QUORATE_LOG=debug, and report the output as a bug"));
+                    "run this again with QUORATE_LOG=debug, and report the output as a bug")));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.deploy.check;
 
 import dev.quorate.core.cluster.BotCommand;
 import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.detect.SlowBot;
 import dev.quorate.core.engine.FireDrill;
 import dev.quorate.core.engine.FireDrill.Case;
 import dev.quorate.core.engine.FireDrill.Repair;
@@ -24,6 +25,8 @@ record DrillFindings(ClusterState seen) {
                         about("no repair was tried, because the cluster has no `ssh`; a repair prints commands for"
                                 + " you"),
                         "add `ssh` if Quorate should run them"));
+            case FireDrill.TooSlow _ ->
+                List.of(CheckLine.warn(about("no repair was tried, because my own machine is too slow"), SlowBot.CURE));
             case FireDrill.NoQuorum _ ->
                 List.of(CheckLine.warn(
                         about("no repair was tried, because the members cannot be listed"),

@@ -9,6 +9,7 @@ import dev.quorate.core.finding.Report;
 import dev.quorate.core.notice.Escaped;
 import dev.quorate.core.observe.BatchRunner;
 import dev.quorate.core.observe.Checkups;
+import dev.quorate.core.observe.OwnTimeEtcd;
 import dev.quorate.core.observe.Watched;
 import dev.quorate.core.plan.Target;
 import dev.quorate.core.port.Clock;
@@ -84,7 +85,7 @@ record ShellQuestion(Question question, Optional<Target> member, LookOptions cal
         try (var etcd = new EtcdByGeneration(found.access(), clock)) {
             return tell(List.of(new ConnectedCluster(
                     new Inventory(new ClusterName("etcd"), found.endpoints(), List.of(), List.of()),
-                    new RedactedEtcd(etcd, new Redaction()),
+                    new RedactedEtcd(new OwnTimeEtcd(etcd, clock), new Redaction()),
                     new NoHosts(clock))));
         }
     }

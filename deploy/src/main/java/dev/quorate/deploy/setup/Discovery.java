@@ -5,6 +5,7 @@ import dev.quorate.core.cluster.EndpointView;
 import dev.quorate.core.cluster.Member;
 import dev.quorate.core.cluster.Url;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.observe.OwnTimeEtcd;
 import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Tunnel;
 import dev.quorate.deploy.ansible.AnsibleInventory;
@@ -129,6 +130,10 @@ public final class Discovery {
         return view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.DENIED;
     }
 
+    private static boolean wasBotLate(EndpointView view) {
+        return view instanceof EndpointView.Silent silent && silent.kind() == EndpointView.Silence.BOT_LATE;
+    }
+
     /// The folder is a dummy, because discovery saves no snapshot.
     private static EtcdAccess access(
             Optional<EtcdAccess.Tls> tls, Optional<EtcdAccess.Login> login, Optional<Tunnel> way) {
@@ -138,7 +143,7 @@ public final class Discovery {
     private EndpointView look(Url url, EtcdAccess access) {
         try (var _ = dialog.waiting("asking " + url);
                 var etcd = new EtcdByGeneration(access, clock)) {
-            return etcd.look(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
+            return new OwnTimeEtcd(etcd, clock).look(url, access.tunnel().isPresent() ? THROUGH_SSH : DEADLINE);
         }
     }
 
@@ -146,6 +151,7 @@ public final class Discovery {
         var telling = failures.stream()
                 .filter(Discovery::isDenied)
                 .findFirst()
+                .or(() -> failures.stream().filter(Discovery::wasBotLate).findFirst())
                 .or(() -> failures.reversed().stream()
                         .filter(one -> one.kind() == EndpointView.Silence.TLS)
                         .findFirst())
@@ -158,6 +164,7 @@ public final class Discovery {
                     case TUNNEL ->
                         "your own ssh must get through without asking. Log in once by hand, use ssh-add, and run sudo"
                                 + " with --preserve-env=SSH_AUTH_SOCK";
+                    case BOT_LATE -> "give this command more CPU, or run it on another machine. etcd may be well";
                     case REFUSED, TIMEOUT, OTHER ->
                         "name a running member, as in --endpoints 10.0.1.1:2379. If its port is closed, `init --tunnel"
                                 + " host` or `--tunnel loopback` goes through SSH";
@@ -180,7 +187,7 @@ public final class Discovery {
         var unreached = members.stream()
                 .filter(member -> member.id().equals(first.status().memberId()))
                 .map(member -> advertised(member, like, typed))
-                .filter(url -> !url.equals(like) && !answersAs(first, url, access))
+                .filter(url -> !url.equals(like) && !mayAnswerAs(first, url, access))
                 .findFirst();
         if (unreached.isEmpty()) {
             return members.stream()
@@ -199,9 +206,11 @@ public final class Discovery {
         return typed;
     }
 
-    private boolean answersAs(EndpointView.Answered first, Url url, EtcdAccess access) {
-        return look(url, access) instanceof EndpointView.Answered there
-                && there.status().memberId().equals(first.status().memberId());
+    private boolean mayAnswerAs(EndpointView.Answered first, Url url, EtcdAccess access) {
+        var view = look(url, access);
+        return view instanceof EndpointView.Answered there
+                ? there.status().memberId().equals(first.status().memberId())
+                : wasBotLate(view);
     }
 
     /// One that was typed if possible. `localhost` is etcd's default, and says nothing about a member on another host.

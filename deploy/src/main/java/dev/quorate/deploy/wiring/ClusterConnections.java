@@ -1,6 +1,8 @@
 package dev.quorate.deploy.wiring;
 
 import dev.quorate.core.notice.Escaped;
+import dev.quorate.core.observe.OwnTimeEtcd;
+import dev.quorate.core.observe.OwnTimeHosts;
 import dev.quorate.core.port.Clock;
 import dev.quorate.deploy.check.ConnectedCluster;
 import dev.quorate.deploy.config.Configuration;
@@ -28,8 +30,8 @@ public final class ClusterConnections implements AutoCloseable {
                     ssh.ifPresent(hosts::add);
                     return new ConnectedCluster(
                             cluster.inventory(),
-                            new RedactedEtcd(etcd, wiring.redaction()),
-                            ssh.isPresent() ? ssh.get() : new NoHosts(clock));
+                            new RedactedEtcd(new OwnTimeEtcd(etcd, clock), wiring.redaction()),
+                            ssh.isPresent() ? new OwnTimeHosts(ssh.get(), clock) : new NoHosts(clock));
                 })
                 .toList();
     }

@@ -6,10 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Supplier;
 
 /// This machine's clock. It is the only class of the product that reads the wall-clock time.
 public final class SystemClock implements Clock {
     private static final String BOOT = read();
+
+    private final LostTimeMeter meter = new LostTimeMeter(this::elapsed);
 
     @Override
     public Instant now() {
@@ -33,6 +36,16 @@ public final class SystemClock implements Clock {
         } catch (IOException _) {
             return "";
         }
+    }
+
+    @Override
+    public <T> Timed<T> timed(Supplier<T> wait) {
+        return meter.timed(wait);
+    }
+
+    @Override
+    public Duration lostLately() {
+        return meter.lately();
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.quorate.core.cluster.HostView;
 import dev.quorate.core.cluster.Lineage;
 import dev.quorate.core.cluster.MemberId;
 import dev.quorate.core.cluster.Version;
+import dev.quorate.core.port.Clock;
 import dev.quorate.core.port.Disk;
 import dev.quorate.core.port.Inventory;
 import dev.quorate.core.rehearsal.SettableClock;
@@ -105,6 +106,32 @@ final class CheckupTest {
                         "fail  host 10.0.1.1: no answer within 2 s  - check the network, then run the check" + " again",
                         "fail  endpoints of prod-eu: no answer within 2 s  - check the network, then run"
                                 + " the check again");
+    }
+
+    /// The looks go on only when the checkup has missed its deadline and asks the clock why.
+    @Test
+    void a_machine_that_is_short_of_cpu_waits_longer_and_says_so() throws InterruptedException {
+        var held = new ScriptedPorts(7);
+        var starved = new Clock() {
+            @Override
+            public Instant now() {
+                return Instant.EPOCH;
+            }
+
+            @Override
+            public Duration lostLately() {
+                var _ = held.look(ScriptedPorts.endpoint(1), Duration.ZERO);
+                return Duration.ofSeconds(20);
+            }
+
+            @Override
+            public void pause(Duration time) {}
+        };
+
+        var lines = new Checkup(configuration(), List.of(held.watch()), Duration.ofMillis(1), starved).findings();
+
+        assertThat(lines).noneMatch(CheckLine::fails);
+        assertThat(lines.getLast().line()).startsWith("warn  bot: My own machine is short of CPU");
     }
 
     @Test

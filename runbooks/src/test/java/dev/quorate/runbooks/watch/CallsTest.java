@@ -96,6 +96,31 @@ final class CallsTest {
     }
 
     @Test
+    void a_bot_that_is_too_slow_says_so_and_still_calls_for_an_outage() throws InterruptedException {
+        bot.site().etcd().tooSlowFor.addAll(List.of("10.0.1.1", "10.0.1.2", "10.0.1.3"));
+        bot.seconds(60);
+        assertThat(calls())
+                .singleElement()
+                .asString()
+                .startsWith("I cannot see prod.")
+                .contains("My own machine is too slow");
+        bot.cluster().kill(2);
+        bot.cluster().kill(3);
+        bot.seconds(20);
+        assertThat(calls()).hasSize(2).last().asString().contains("on 10.0.1.2 is stopped", "on 10.0.1.3 is stopped");
+    }
+
+    @Test
+    void the_death_of_a_member_that_the_bot_was_too_slow_for_is_news() throws InterruptedException {
+        bot.site().etcd().tooSlowFor.add("10.0.1.2");
+        bot.seconds(60);
+        assertThat(bot.message().text()).contains("My own machine is too slow").doesNotContain("is down");
+        bot.cluster().kill(2);
+        bot.seconds(20);
+        assertThat(calls()).hasSize(2).last().asString().contains("on 10.0.1.2 is stopped");
+    }
+
+    @Test
     void a_plan_that_stands_still_does_not_excuse_a_member_that_it_has_left_healthy() throws InterruptedException {
         bot.site().hosts().before("Start", () -> bot.reply("alice", "stop"));
         bot.runsUntil("restart member 10.0.1.2", RunState.STOPPED);

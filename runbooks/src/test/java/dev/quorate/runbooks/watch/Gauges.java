@@ -34,6 +34,8 @@ final class Gauges implements ForwardingEtcd {
 
     final AtomicInteger defragmentations = new AtomicInteger();
     volatile boolean denies;
+    /// Running members for which the bot misses even its longer deadlines.
+    final Set<String> tooSlowFor = ConcurrentHashMap.newKeySet();
     /// So many looks at an endpoint use up their time before the read, as those of a starved bot do.
     final AtomicInteger lateReads = new AtomicInteger();
     /// Runs when the watch begins its closer look.
@@ -65,6 +67,9 @@ final class Gauges implements ForwardingEtcd {
         var view = cluster.look(endpoint, deadline);
         if (denies && view instanceof EndpointView.Answered) {
             return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.DENIED, "wrong password");
+        }
+        if (tooSlowFor.contains(endpoint.host()) && view instanceof EndpointView.Answered) {
+            return new EndpointView.Silent(endpoint, view.evidence(), EndpointView.Silence.BOT_LATE, "too slow");
         }
         if (view instanceof EndpointView.Answered answered && lateReads.getAndDecrement() > 0) {
             return new EndpointView.Answered(

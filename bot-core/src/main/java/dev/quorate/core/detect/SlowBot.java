@@ -1,0 +1,103 @@
+package dev.quorate.core.detect;
+
+import dev.quorate.core.cluster.ClusterHealth;
+import dev.quorate.core.cluster.ClusterState;
+import dev.quorate.core.cluster.EndpointView;
+import dev.quorate.core.cluster.HostView;
+import dev.quorate.core.finding.Clue;
+import dev.quorate.core.finding.Code;
+import dev.quorate.core.finding.Cure;
+import dev.quorate.core.finding.Detector;
+import dev.quorate.core.finding.Finding;
+import dev.quorate.core.finding.Layer;
+import dev.quorate.core.finding.Severity;
+import dev.quorate.core.finding.Subject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The bot's own machine is short of CPU. That says nothing about the members.
+public final class SlowBot implements Detector {
+    public static final String CURE = "Raise my CPU limit, or stop other work on my machine.";
+
+    static final Code TOO_SLOW = new Code(
+            "bot-too-slow",
+            Layer.BOT,
+            Severity.CRITICAL,
+            "Quorate cannot tell whether a member is up.",
+            "The bot gets so little CPU that it misses even its longer deadlines.",
+            "Give the bot more CPU. Stop nothing in the cluster.");
+    static final Code SLOW = new Code(
+            "bot-slow",
+            Layer.BOT,
+            Severity.NOTE,
+            "Quorate answers late.",
+            "The bot has a tight CPU limit, or its machine is overloaded.",
+            "Give the bot more CPU.");
+
+    /// A person would not notice less.
+    private static final Duration WORTH_A_NOTE = Duration.ofSeconds(5);
+
+    @Override
+    public List<Code> codes() {
+        return List.of(TOO_SLOW, SLOW);
+    }
+
+    /// Returns the note for a bot that has lost this much of the last minute, if that is worth one.
+    public static Optional<Finding> note(Duration lost) {
+        return lost.compareTo(WORTH_A_NOTE) < 0
+                ? Optional.empty()
+                : Optional.of(SLOW.at(
+                                new Subject.Bot(),
+                                "My own machine is short of CPU and held me up for " + Figures.time(lost)
+                                        + " of the last minute, so I wait longer for answers.")
+                        .curedBy(new Cure.ByHand(CURE)));
+    }
+
+    /// Whether the bot was too slow for an endpoint or a host of this look.
+    public static boolean hidesAny(ClusterState seen) {
+        return Patient.all(seen).stream().anyMatch(SlowBot::isUnknown)
+                || seen.hosts().stream()
+                        .anyMatch(host -> host instanceof HostView.Unreached gone
+                                && gone.obstacle() == HostView.Obstacle.BOT_LATE);
+    }
+
+    @Override
+    public List<Finding> in(ClusterState seen) {
+        var silent =
+                Patient.all(seen).stream().filter(member -> !member.answers()).toList();
+        var unknown = silent.stream().filter(SlowBot::isUnknown).toList();
+        if (unknown.isEmpty()) {
+            return note(seen.exam().lostLately()).stream().toList();
+        }
+        var hasQuorum = seen.health() instanceof ClusterHealth.Clear;
+        // A finding about the bot would also excuse the members that are really down.
+        if (!hasQuorum && unknown.size() == silent.size()) {
+            return List.of(finding(new Subject.Bot(), unknown));
+        }
+        return unknown.stream()
+                .map(member -> finding(new Subject.Host(member.host()), List.of(member)))
+                .map(found -> hasQuorum ? found.as(Severity.WARNING) : found)
+                .toList();
+    }
+
+    /// If its host shows that etcd does not run, the member is down however slow the bot is.
+    private static boolean isUnknown(Patient member) {
+        return member.isSilent(EndpointView.Silence.BOT_LATE)
+                && member.unit().filter(unit -> !unit.running()).isEmpty();
+    }
+
+    private static Finding finding(Subject subject, List<Patient> unknown) {
+        var hosts = Figures.list(unknown.stream().map(Patient::host).toList());
+        return TOO_SLOW.at(subject, "My own machine is too slow for me to tell whether etcd is up on " + hosts + ".")
+                .shownBy(unknown.stream()
+                        .limit(1)
+                        .flatMap(member -> member.view() instanceof EndpointView.Silent silent
+                                ? Stream.of(Clue.read(silent.evidence().at(), silent.why() + "."))
+                                : Stream.empty())
+                        .toList())
+                .meaning("This is my own trouble. etcd may be well there, so stop and replace nothing.")
+                .curedBy(new Cure.ByHand(CURE));
+    }
+}
